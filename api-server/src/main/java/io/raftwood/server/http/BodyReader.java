@@ -17,19 +17,19 @@ import org.xnio.ChannelListener;
 import org.xnio.channels.StreamSourceChannel;
 
 /**
- * Reads one request's body as it arrives, without blocking, within the limit for one body and the
- * budget for all. A body that nobody wants, or that the budget refuses, is read and dropped, so
- * that the connection's framing stays right. Confined to the I/O thread.
+ * Reads one request's body as it arrives, without blocking, within the size limit of a body and the
+ * budget shared by all bodies. A body that the route does not take, or that the budget refuses, is
+ * read and dropped, so that the connection's framing stays right. Confined to the I/O thread.
  */
 final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallback {
   private static final int FIRST_CAPACITY = 4096;
 
-  /** Who is told. */
+  /** Receives the result of the read. */
   interface Sink {
-    /** The whole {@link #body} is there. */
+    /** The whole {@link #body} has arrived. */
     void bodyComplete();
 
-    /** There will be no body. */
+    /** The body was rejected or could not be read. */
     void bodyRefused(Reply why);
   }
 
@@ -56,7 +56,7 @@ final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallba
     this.sink = sink;
   }
 
-  /** Begins; the sink may be told before this returns. */
+  /** Starts reading; the sink may be called before this returns. */
   void start() {
     long announced = exchange.getRequestContentLength();
     if (announced > bytesMax) {
@@ -74,7 +74,7 @@ final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallba
     }
   }
 
-  /** What came; empty until all is there, and if it was not wanted. */
+  /** The body; empty until it is complete, and if it is not kept. */
   Bytes body() {
     return body;
   }
@@ -84,13 +84,13 @@ final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallba
     return lastByteNanos;
   }
 
-  /** Nobody asks for the {@link #body} any more. */
+  /** Drops the {@link #body} once it is no longer needed. */
   void forget() {
     body = Bytes.EMPTY;
     kept = Bytes.EMPTY.unsafeArray();
   }
 
-  /** Gives back what the body took from the budget. */
+  /** Releases the body's share of the budget. */
   void release() {
     budget.release(admitted);
     admitted = 0;
@@ -173,7 +173,7 @@ final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallba
     buffer.get(kept, received, buffer.remaining());
   }
 
-  /** A body of announced length needs no more than that. */
+  /** The buffer never needs to exceed the announced {@code Content-Length}. */
   private int capacityMax() {
     long announced = exchange.getRequestContentLength();
     return announced > 0 ? (int) announced : bytesMax;

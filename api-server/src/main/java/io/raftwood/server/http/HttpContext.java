@@ -17,19 +17,14 @@ import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What all requests of an endpoint share. Thread-safe.
+ * The context that all requests of an HTTP server share. Thread-safe.
  *
- * @param settings limits and time limits
- * @param routes the endpoints
- * @param table what outcomes look like
- * @param responder puts them on the wire
- * @param budget for bodies being held
- * @param responses for long answers that clients have not taken yet
- * @param metrics counts
- * @param access who may call what
- * @param pages refuses what other sites' web pages send
- * @param slow keeps the slow requests
- * @param draining once set, every answer closes its connection
+ * @param table maps outcomes to statuses and headers
+ * @param budget memory for request bodies
+ * @param responses memory for large responses that clients have not read yet
+ * @param access authorizes requests
+ * @param pages rejects cross-site requests
+ * @param draining once set, every response closes its connection
  */
 record HttpContext(
     HttpSettings settings,
@@ -43,11 +38,11 @@ record HttpContext(
     CrossSiteGuard pages,
     SlowLog slow,
     AtomicBoolean draining) {
-  /** The other methods; who asks for one that is refused everywhere is told those. */
+  /** The response to {@code TRACE} and {@code CONNECT}; it lists the allowed methods. */
   private static final Reply NO_TRACE =
       Reply.of(Outcome.METHOD_NOT_ALLOWED, "GET, HEAD, POST, PUT, DELETE, OPTIONS");
 
-  /** Where the request of {@code exchange} for {@code path} leads. */
+  /** The route for {@code path}, or one that rejects the request's method. */
   Route route(HttpServerExchange exchange, String path) {
     if (RequestHead.refusesMethod(exchange)) {
       return Route.none(Outcome.METHOD_NOT_ALLOWED).refusing(NO_TRACE);

@@ -47,8 +47,8 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /**
  * The HTTP server of a node: hustdb's endpoints, {@code /dt/*}, {@code /livez /readyz /metrics} and
- * {@code /admin/*}. Everything runs on I/O threads and nothing blocks, nor must the stores behind,
- * but for listings, scans and loads: these have threads of their own ({@link LongReads}).
+ * {@code /admin/*}. Handlers run on I/O threads, so neither they nor the stores may block.
+ * Listings, scans and loads have their own threads ({@link LongReads}).
  *
  * <p>Life cycle: {@link #start}, {@link #drain}, {@link #stop}; each from one thread, once.
  */
@@ -107,7 +107,9 @@ public final class HttpEndpoint {
     JvmStats.register(registry);
   }
 
-  /** What serves the routes of {@code served} on connections that are given to {@link #open}. */
+  /**
+   * The listener that serves the routes of {@code served} on connections passed to {@link #open}.
+   */
   HttpOpenListener opener(HttpContext served) {
     HttpOpenListener made = new HttpOpenListener(buffers, options(served.settings()));
     made.setRootHandler(new RootHandler(served));
@@ -151,12 +153,12 @@ public final class HttpEndpoint {
     redis = handler;
   }
 
-  /** What the port of another protocol shares with HTTP. */
+  /** The context that the ports of other protocols share with HTTP. */
   public SharedContext shared() {
     return shared;
   }
 
-  /** A way in for this process alone, to other records than the node's; after {@link #start}. */
+  /** A port for this process alone that serves {@code records}; call after {@link #start}. */
   public PrivatePort privatePort(KvStore records) {
     return new PrivatePort(this, context, records, sync);
   }
@@ -172,7 +174,7 @@ public final class HttpEndpoint {
   }
 
   /**
-   * Begins to stop: {@code /readyz} says 503 and every answer closes its connection. New
+   * Begins to stop: {@code /readyz} says 503 and every response closes its connection. New
    * connections are still served, so that a load balancer has time to notice.
    */
   public void drain() {
@@ -180,10 +182,10 @@ public final class HttpEndpoint {
   }
 
   /**
-   * Stops: no new connections; requests under way are answered, for at most {@code grace}; then
-   * everything closes. Blocks.
+   * Stops accepting, waits at most {@code grace} for the requests in flight, then closes
+   * everything. Blocks.
    *
-   * @return whether every request under way was answered
+   * @return whether all requests in flight completed
    */
   public boolean stop(Duration grace) throws InterruptedException {
     drain();
@@ -207,11 +209,11 @@ public final class HttpEndpoint {
     HttpLimits limits = settings.limits();
     HttpTimeouts timeouts = settings.timeouts();
     return OptionMap.builder()
-        // It never sees a target; the limits of a head are those of RequestConduit, which says why.
+        // Undertow never sees the target. RequestConduit enforces the head's limits first.
         .set(UndertowOptions.DECODE_URL, false)
         .set(UndertowOptions.MAX_HEADER_SIZE, limits.headBytesMax())
         .set(UndertowOptions.MAX_HEADERS, limits.headersMax())
-        // The body reader has its own limit, and answers.
+        // BodyReader enforces the body's limit and sends a proper response.
         .set(UndertowOptions.MAX_ENTITY_SIZE, -1L)
         .set(UndertowOptions.NO_REQUEST_TIMEOUT, (int) timeouts.keepAlive().toMillis())
         .set(UndertowOptions.REQUEST_PARSE_TIMEOUT, (int) timeouts.head().toMillis())
@@ -242,12 +244,11 @@ public final class HttpEndpoint {
         "raftwood_client_memory_max_bytes", "Heap for requests and replies.", account::limit);
   }
 
-  /** The endpoints. */
   Routes routes() {
     return context.routes();
   }
 
-  /** Requests whose answer is not yet taken. Thread-safe. */
+  /** Requests whose response the client has not read yet. Thread-safe. */
   public int requestsInFlight() {
     return contexts.values().stream().mapToInt(io -> io.open().count()).sum();
   }

@@ -3,9 +3,9 @@ package io.raftwood.server.http;
 import java.util.concurrent.Executor;
 
 /**
- * What belongs to one I/O thread.
+ * The state of one I/O thread.
  *
- * @param open its requests
- * @param executor hands it tasks
+ * @param open the requests in flight on the thread
+ * @param executor runs tasks on the thread
  */
 record IoContext(OpenRequests open, Executor executor) {}

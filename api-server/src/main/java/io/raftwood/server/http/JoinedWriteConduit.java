@@ -6,14 +6,13 @@ import org.xnio.conduits.AbstractStreamSinkConduit;
 import org.xnio.conduits.StreamSinkConduit;
 
 /**
- * Writes the head of an answer and a small body as one piece: the JDK needs more time for a list of
- * two buffers than for a copy. Confined to the connection's I/O thread.
+ * Writes the head of a response and a small body as one piece: the JDK needs more time for a list
+ * of two buffers than for a copy. Confined to the connection's I/O thread.
  */
 final class JoinedWriteConduit extends AbstractStreamSinkConduit<StreamSinkConduit> {
-  /** Longest body that is copied. */
+  /** The largest body that is copied. */
   static final int BODY_BYTES_MAX = 4096;
 
-  /** Writes to {@code next}. */
   JoinedWriteConduit(StreamSinkConduit next) {
     super(next);
   }
@@ -25,7 +24,7 @@ final class JoinedWriteConduit extends AbstractStreamSinkConduit<StreamSinkCondu
         : next.write(buffers, offset, length);
   }
 
-  /** Undertow's own buffers are direct, and nothing is behind what it put there. */
+  /** Undertow's own buffers are direct, and unused beyond their limit. */
   private static boolean mayJoin(ByteBuffer head, ByteBuffer body) {
     int bytes = body.remaining();
     return head.isDirect()

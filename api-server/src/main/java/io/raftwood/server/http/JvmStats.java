@@ -12,9 +12,9 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 /**
- * What this JVM tells of itself: the library's usual set without its native memory. Asking for that
- * starts JMX's diagnostic commands, 6 % of the CPU of a node's start, to learn from nearly every
- * JVM that it was not started with {@code -XX:NativeMemoryTracking}.
+ * The JVM's metrics: the Prometheus library's usual set, without native memory. That one starts
+ * JMX's diagnostic commands, which costs 6 % of the CPU time of a node's start, and has no data
+ * unless the JVM runs with {@code -XX:NativeMemoryTracking}.
  */
 final class JvmStats {
   private JvmStats() {}

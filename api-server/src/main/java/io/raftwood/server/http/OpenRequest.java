@@ -31,34 +31,33 @@ import org.xnio.IoUtils;
 import org.xnio.channels.ConnectedChannel;
 
 /**
- * One request from the end of its headers until its answer is taken. Confined to the I/O thread of
- * its connection.
+ * A request in flight, from the end of its headers until the client has read the response. Confined
+ * to the I/O thread of its connection.
  */
 final class OpenRequest
     implements Runnable, ApiExchange, BodyReader.Sink, ExchangeCompletionListener {
 
-  /** From this status on an answer tells the request's id. */
+  /** Responses with this status or a higher one carry the request ID. */
   private static final int FAULTS = 500;
 
   private enum Phase {
     CHECKING,
     READING,
     ASKING,
-    /** Its endpoint keeps it open: time limits mean nothing. */
+    /** The handler keeps the request open; the request timeout does not apply. */
     HELD,
-    /** The same, and it is being answered. */
+    /** Like {@link #HELD}, but the response has begun. */
     STREAMING,
     WRITING,
     DONE
   }
 
-  /** Until the target was read. */
+  /** The route until the target has been parsed. */
   private static final Route NOT_KNOWN = Route.none(Outcome.MALFORMED_REQUEST);
 
-  /** Links of {@link OpenRequests}. */
+  /** The previous request in the list of {@link OpenRequests}. */
   OpenRequest previous;
 
-  /** Links of {@link OpenRequests}. */
   OpenRequest next;
 
   private final HttpServerExchange exchange;
@@ -183,7 +182,7 @@ final class OpenRequest
 
   private void ask() {
     try {
-      // Whatever a body says is copied once at least, into a command.
+      // Every body is copied at least once, into a command.
       memory().addCopy(body().length());
       route.handler().accept(this);
       boolean copied = route.family() == OutcomeGroup.PUT || route.family() == OutcomeGroup.BATCH;
@@ -262,7 +261,7 @@ final class OpenRequest
       return;
     }
     if (reader != null) {
-      // It may stay for days, and the memory for bodies is what writes need.
+      // A held request may last for days, and writes need the body budget.
       reader.release();
       reader = null;
       memory().release();
@@ -316,7 +315,7 @@ final class OpenRequest
       return;
     }
     if (!hasCapacity(reply)) {
-      // Unless its connection is closed, it is read again when other clients have taken theirs.
+      // Unless the connection was closed, the read is retried once the budget has space.
       return;
     }
     if (held != null) {
@@ -355,8 +354,8 @@ final class OpenRequest
   }
 
   /**
-   * Ordinary answers do without: the contracts know no such header, and what an answer says must
-   * not depend on how long it took.
+   * Ordinary responses carry no request ID: the API contracts have no such header, and a response
+   * must not depend on how long it took.
    */
   private boolean tellsId(int status) {
     return id.isGiven() || status >= FAULTS || outcome == Outcome.INTERNAL_FAULT;
@@ -424,7 +423,7 @@ final class OpenRequest
     if (reader != null) {
       reader.release();
     }
-    // What a request waits for by its own wish is no delay.
+    // The time that a request is held at the client's wish does not count as latency.
     long endNanos = held == null ? System.nanoTime() : held.sinceNanos();
     clock.record(context, exchange, id, route.operation(), outcome, endNanos);
     if (held != null) {

@@ -5,10 +5,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.xnio.XnioExecutor;
 
 /**
- * The requests of one I/O thread that are under way, and the clock that ends those that take too
- * long. Confined to its I/O thread, but for {@link #count}.
+ * The requests in flight on one I/O thread, and the sweep that times them out. Confined to its I/O
+ * thread, but for {@link #count}.
  *
- * <p>One sweep over a linked list instead of a timer for each request: most requests are answered
+ * <p>One sweep over a linked list instead of a timer for each request: most requests complete
  * within the same burst and would only create and cancel theirs.
  */
 final class OpenRequests {
@@ -24,7 +24,6 @@ final class OpenRequests {
     this.sweepMillis = sweepMillis;
   }
 
-  /** Takes in a request. */
   void add(OpenRequest request) {
     request.next = first;
     if (first != null) {
@@ -38,7 +37,6 @@ final class OpenRequests {
     }
   }
 
-  /** Lets go of a request that {@link #add} took in. */
   void remove(OpenRequest request) {
     if (request.previous == null) {
       first = request.next;
@@ -53,7 +51,7 @@ final class OpenRequests {
     count.lazySet(count.get() - 1);
   }
 
-  /** How many there are; from any thread. */
+  /** The number of requests in flight; callable from any thread. */
   int count() {
     return count.get();
   }

@@ -30,9 +30,9 @@ import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 
 /**
- * Serves the endpoints of keys to sockets of this process, with the code and the threads that serve
- * clients. No password is asked for, and no request is counted. The port is on loopback, is open
- * only while the sockets connect, and closes every other connection unread.
+ * A private port that serves the key endpoints to sockets of this process, with the code and the
+ * threads that serve clients. No password is asked for, and no request is counted. The port is on
+ * loopback, is open only while the sockets connect, and closes every other connection unread.
  */
 public final class PrivatePort {
   private static final Duration NEVER_SLOW = Duration.ofDays(1);

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The times of one request: its timeouts, and its entry in the metrics and the slow log. */
+/** The timing of one request: its timeouts, and its entry in the metrics and the slow log. */
 final class RequestClock {
   /** The store replies by the deadline; this much later the request ends without it. */
   private static final long STORE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param query empty when there is none
  */
 record RequestTarget(String path, RawQuery query) {
-  /** Parses a raw target; empty when {@link #parse(String, String)} is. */
+  /** Like {@link #parse(String, String)}, for a target that includes its query. */
   static Optional<RequestTarget> parse(String target) {
     int mark = target.indexOf('?');
     return mark < 0

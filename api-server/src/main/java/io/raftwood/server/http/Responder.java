@@ -17,9 +17,9 @@ import java.util.List;
 import org.xnio.channels.StreamSinkChannel;
 
 /**
- * Puts a reply on the wire as its row of the outcome table says: the only class that sets a status.
- * Every answer has {@code Content-Type}, and all but streams {@code Content-Length}. Thread-safe;
- * methods run on the exchange's I/O thread.
+ * Writes a {@link Reply} as the HTTP response that its row of the outcome table specifies: the only
+ * class that sets a status. Every response has {@code Content-Type}, and all but streams {@code
+ * Content-Length}. Thread-safe; methods run on the exchange's I/O thread.
  */
 public final class Responder {
   private static final HttpString VERSION = HttpString.tryFromString("Version");
@@ -35,7 +35,7 @@ public final class Responder {
   private static final HttpString STALE = HttpString.tryFromString("Stale");
   private static final HttpString TTL = HttpString.tryFromString("Ttl");
 
-  /** Else nginx holds a stream back until it has a buffer full. */
+  /** Without this header, nginx holds a stream back until its buffer is full. */
   private static final HttpString ACCEL_BUFFERING = HttpString.tryFromString("X-Accel-Buffering");
 
   private static final String HTML = "text/html";
@@ -46,7 +46,7 @@ public final class Responder {
   private final String serverName;
   private final boolean tellsTtl;
 
-  /** Answers in the name that the dialect wants. */
+  /** Strict mode sends the original's {@code Server} header. */
   Responder(HustdbDialect dialect) {
     this.serverName = dialect.strict() ? "nginx/1.12.0" : "raftwood";
     this.tellsTtl = !dialect.strict();
@@ -76,7 +76,7 @@ public final class Responder {
     }
   }
 
-  /** Begins an answer without an end that is known; proxies and browsers are not to keep it. */
+  /** Begins a streamed response, which proxies and browsers must not cache or buffer. */
   StreamSinkChannel begin(HttpServerExchange exchange, OutcomeRow row, String contentType) {
     exchange.setStatusCode(row.status());
     HeaderMap headers = exchange.getResponseHeaders();

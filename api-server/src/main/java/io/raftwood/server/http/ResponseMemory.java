@@ -4,11 +4,11 @@ import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.Reservation;
 
 /**
- * What an answer has of the memory for answers, until its client has taken it: else a few who ask
- * for long values and read slowly fill the heap. Confined to the request's I/O thread.
+ * One response's share of the response budget, held until the client has read it. Otherwise a few
+ * slow readers of large values would fill the heap. Confined to the request's I/O thread.
  */
 final class ResponseMemory {
-  /** Up to here an answer's memory is not worth counting. */
+  /** Responses up to this size are not charged to the budget. */
   private static final int FREE_BYTES = 16 << 10;
 
   private final ByteBudget budget;
@@ -16,18 +16,18 @@ final class ResponseMemory {
   private long held;
   private long missing;
 
-  /** Takes from {@code budget}, which is for answers alone. */
+  /** Takes from {@code budget}, which is for responses alone. */
   ResponseMemory(ByteBudget budget) {
     this.budget = budget;
     this.work = new Reservation(budget);
   }
 
-  /** What the request holds until its answer is there. */
+  /** The request's working memory, held until its response is ready. */
   Reservation work() {
     return work;
   }
 
-  /** Whether there was room for an answer of {@code bytes}; else it is {@link #isMissing}. */
+  /** Reserves {@code bytes} for a response; on failure, {@link #isMissing} becomes true. */
   boolean take(long bytes) {
     work.release();
     if (bytes > FREE_BYTES) {
@@ -42,7 +42,7 @@ final class ResponseMemory {
   }
 
   /**
-   * Takes room for an answer of {@code bytes} that cannot be read again, even if there is none.
+   * Reserves {@code bytes}, even beyond the budget, for a response that cannot be produced again.
    * False if the heap is in danger: then the connection has to be closed.
    */
   boolean insist(long bytes) {
@@ -55,12 +55,12 @@ final class ResponseMemory {
     return held == 0 || !budget.isOverdrawn();
   }
 
-  /** Whether an answer was given up for want of room. */
+  /** Whether a response was discarded because the budget was exhausted. */
   boolean isMissing() {
     return missing > 0;
   }
 
-  /** Whether there is room now for the answer that was given up: once, then it is asked for. */
+  /** Whether the discarded response would fit now. True only once: the caller retries the read. */
   boolean hasCome() {
     if (missing == 0 || !budget.hasCapacity(missing)) {
       return false;
@@ -69,7 +69,7 @@ final class ResponseMemory {
     return true;
   }
 
-  /** The client has taken the answer, or has gone. */
+  /** Called when the client has read the response or disconnected. */
   void release() {
     work.close();
     budget.release(held);

@@ -16,7 +16,7 @@ import org.xnio.channels.StreamSourceChannel;
 /**
  * Writes a large body piece by piece (the JDK copies what it is given to native memory at each
  * write, however little the socket takes), or any body to a client that is still sending: then what
- * it sends is read and dropped, so that it sees the answer. Confined to the I/O thread.
+ * it sends is read and dropped, so that it sees the response. Confined to the I/O thread.
  */
 final class ResponseWriter implements ChannelListener<StreamSinkChannel> {
   /** Bytes handed to the socket at a time. */
@@ -33,7 +33,6 @@ final class ResponseWriter implements ChannelListener<StreamSinkChannel> {
     this.body = ByteBuffer.wrap(body.unsafeArray());
   }
 
-  /** Begins. */
   void start() {
     handleEvent(exchange.getResponseChannel());
   }
@@ -54,7 +53,7 @@ final class ResponseWriter implements ChannelListener<StreamSinkChannel> {
     }
   }
 
-  /** Whether everything was written. */
+  /** Writes as much as the socket accepts; returns whether everything was written. */
   private boolean writes(StreamSinkChannel sink) throws IOException {
     while (body.position() < body.capacity() || more.hasNext()) {
       if (body.position() == body.capacity()) {

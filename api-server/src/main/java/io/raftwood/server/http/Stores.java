@@ -13,19 +13,19 @@ import io.raftwood.watch.ChangeFeed;
 import java.util.function.Supplier;
 
 /**
- * What the endpoints are served by.
+ * The stores behind the endpoints.
  *
  * @param records keys, hashes, sets, sorted sets
- * @param compare the same, compared on two replicas
- * @param groups what concerns more than one slot
+ * @param compare compares a record on two replicas
+ * @param groups operations that span several slots
  * @param trees DT's trees
- * @param cache what is in memory only
- * @param backups what is read out of groups as a whole, and put into them
- * @param bundles makes what the commands of a batch travel with
+ * @param cache the in-memory cache
+ * @param backups backup and restore of whole groups
+ * @param bundles creates the bundle that carries a batch's commands
  * @param transactions on keys, hashes, sets, sorted sets and trees
- * @param changes of all records
- * @param events of Redis keys
- * @param redis keys and objects as clients of Redis see them, for imports
+ * @param changes the change feed of all records
+ * @param events the event feed of Redis keys
+ * @param redis keys and objects as Redis clients see them
  */
 public record Stores(
     KvStore records,

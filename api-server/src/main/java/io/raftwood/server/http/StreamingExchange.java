@@ -14,9 +14,9 @@ import org.xnio.channels.StreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /**
- * A request that stays open: its answer goes out piece by piece, each when the client has taken the
- * one before, and a client that leaves is noticed although nothing is read from it. Confined to the
- * I/O thread.
+ * A held request with a streamed response. Each piece is written once the client has read the
+ * previous one, and a disconnect is noticed although no request is being read. Confined to the I/O
+ * thread.
  */
 final class StreamingExchange implements StreamedResponse, ChannelListener<StreamSinkChannel> {
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -36,9 +36,9 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
   private boolean over;
 
   /**
-   * Watches the client.
+   * Starts watching for a disconnect.
    *
-   * @param abort ends the request when the client has left
+   * @param abort ends the request when the client has disconnected
    */
   StreamingExchange(HttpServerExchange exchange, LongRequestListener holder, Runnable abort) {
     this.exchange = exchange;
@@ -47,18 +47,18 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
     AbstractServerConnection connection = (AbstractServerConnection) exchange.getConnection();
     this.source = connection.getChannel().getSourceChannel();
     source.setReadListener(this::look);
-    // Not by source: after a request with a body, that ignores it.
+    // Not through source, which ignores resumeReads after a request with a body.
     RequestHead.conduit(exchange).resumeReads();
   }
 
-  /** Whoever has asked for the answer and closes his side wants no more of it. */
+  /** A client that closes its side of the connection wants no more of the response. */
   private void look(ConduitStreamSourceChannel channel) {
     RequestConduit requests = RequestHead.conduit(exchange);
     try {
       if (requests.read(ByteBuffer.allocate(1)) < 0) {
         abort.run();
       } else if (requests.hasNext()) {
-        // The next request came early; it stays where it is until this one is answered.
+        // A pipelined request: it stays buffered until this response is complete.
         channel.suspendReads();
       }
     } catch (IOException e) {
@@ -66,7 +66,7 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
     }
   }
 
-  /** When it began to be held, in the scale of {@link System#nanoTime}. */
+  /** When the request began to be held, in the scale of {@link System#nanoTime}. */
   long sinceNanos() {
     return sinceNanos;
   }
@@ -75,12 +75,12 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
     holder.tick(draining);
   }
 
-  /** How many nanoseconds the client has not taken the rest of an answer that ends. */
+  /** Nanoseconds since {@link #end} was called; 0 before that. */
   long endingFor(long now) {
     return ending ? now - endingNanos : 0;
   }
 
-  /** Begins the answer; the head leaves with its first piece. */
+  /** Begins the response; the head leaves with its first piece. */
   StreamedResponse begin(StreamSinkChannel channel) {
     sink = channel;
     sink.getWriteSetter().set(this);
@@ -179,7 +179,7 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
     }
   }
 
-  /** The request is over. */
+  /** Tells the holder that the request has ended. */
   void finish() {
     release();
     holder.over();

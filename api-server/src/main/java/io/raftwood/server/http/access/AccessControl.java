@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
-/** Decides who may call an endpoint. Thread-safe; never blocks. */
+/** Access control for the HTTP endpoints. Thread-safe; never blocks. */
 public final class AccessControl {
   private static final CompletableFuture<Reply> ADMITTED = done(Reply.of(Outcome.OK));
   private static final CompletableFuture<Reply> UNAUTHORIZED = done(Reply.of(Outcome.UNAUTHORIZED));
@@ -36,7 +36,7 @@ public final class AccessControl {
   private static final List<String> FORWARDED =
       List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
 
-  /** The users among whom a request was admitted. */
+  /** The user list at the time a request was admitted. */
   private static final AttachmentKey<Users> ADMITTED_AMONG = AttachmentKey.create(Users.class);
 
   private static final AttachmentKey<Optional<ClientCertificate>> CERTIFICATE =
@@ -53,7 +53,7 @@ public final class AccessControl {
     this.check = authentication.check();
   }
 
-  /** One that admits everybody. */
+  /** A copy with authentication turned off. */
   public AccessControl open() {
     return new AccessControl(new Authentication(false, users, check));
   }
@@ -96,8 +96,8 @@ public final class AccessControl {
   }
 
   /**
-   * The refusal, if a request that was admitted would not be any more. It checks no password, so
-   * wrong ones of others cannot put it off.
+   * The rejection, if an admitted request would no longer be admitted. Checks no password, so other
+   * clients' wrong passwords cannot delay it.
    */
   public Optional<Reply> revocation(Access needed, HttpServerExchange exchange) {
     Users then = exchange.getAttachment(ADMITTED_AMONG);
@@ -117,7 +117,7 @@ public final class AccessControl {
     return Optional.of(verdict).filter(reply -> reply.outcome() != Outcome.OK);
   }
 
-  /** The verdict on who has shown the password of {@code earlier}; a changed user has to again. */
+  /** The verdict on a client that authenticated as {@code earlier}; a changed user is rejected. */
   private Reply verdictNow(Access needed, Optional<UserRecord> earlier) {
     Users now = users.get();
     return verdict(needed, earlier.flatMap(user -> now.find(user.name()).filter(user::equals)), now)
@@ -128,7 +128,7 @@ public final class AccessControl {
       Access needed, HttpServerExchange exchange, Users now) {
     Optional<ClientCertificate> shown = certificate(exchange);
     if (shown.isPresent()) {
-      // A certificate that stands for no known user admits to nothing that is open to nobody.
+      // A certificate of no known user gets no access, not even to create the first user.
       return verdict(needed, shown.get().userAt(Instant.now()).flatMap(now::find), now);
     }
     // The meta group refuses a first user if it has one that this node does not know.
@@ -148,7 +148,7 @@ public final class AccessControl {
     return user.isEmpty() ? UNAUTHORIZED : done(Reply.of(Outcome.FORBIDDEN, role.get().token()));
   }
 
-  /** Who calls, of a request that was admitted; empty if nobody was asked for a name. */
+  /** The user name of an admitted request; empty if the request is anonymous. */
   public Optional<String> user(HttpServerExchange exchange) {
     String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
     if (!on) {
@@ -182,8 +182,8 @@ public final class AccessControl {
   }
 
   /**
-   * Whether {@code source} is of this machine. Who reaches a node that listens on a network's
-   * address from the machine itself comes from that same address, not from loopback.
+   * Whether {@code source} is this machine. A local client that connects to the node's network
+   * address has that address as its source, not loopback.
    */
   static boolean isOwn(InetAddress source, InetAddress reached) {
     return source.isLoopbackAddress() || source.equals(reached);

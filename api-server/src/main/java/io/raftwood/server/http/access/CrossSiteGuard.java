@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Refuses what other sites' web pages send. A page can make the browser that shows it call any
- * address, and a picture is enough for a delete; and it can read the answers if its own name leads
- * to the node. Programs are let through at one look. Immutable, thread-safe.
+ * The guard against cross-site requests and DNS rebinding. A page can make its browser call any
+ * address, and an image is enough for a delete; it can also read the responses if its own host name
+ * resolves to the node. Requests of other programs pass after one check. Immutable, thread-safe.
  */
 public final class CrossSiteGuard {
-  /** Of {@code Sec-Fetch-Site}: the node's own page, or what somebody typed into the browser. */
+  /** {@code Sec-Fetch-Site} values for the node's own page and for a URL that the user typed. */
   private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
 
   private static final String LOCAL = "localhost";
@@ -41,7 +41,7 @@ public final class CrossSiteGuard {
   private Optional<Reply> refusal(FetchMetadata marks, HttpServerExchange exchange) {
     boolean unsure = marks.site().isEmpty() && marks.origin().isEmpty();
     if (unsure && !isFromThisMachine(exchange)) {
-      // It may be a program, and those of other machines reach the node by whatever name.
+      // The client may be a program, and remote programs may use any host name for the node.
       return Optional.empty();
     }
     if (isForeign(marks)) {
@@ -53,7 +53,7 @@ public final class CrossSiteGuard {
         : Optional.of(Reply.of(Outcome.UNKNOWN_HOST, host.isEmpty() ? "none" : host));
   }
 
-  /** Whatever headers say of a proxy: a page can set those. */
+  /** Ignores proxy headers: a page can set them. */
   private static boolean isFromThisMachine(HttpServerExchange exchange) {
     return AccessControl.isOwn(
         exchange.getSourceAddress().getAddress(), exchange.getDestinationAddress().getAddress());
@@ -72,7 +72,7 @@ public final class CrossSiteGuard {
     return !authority.equalsIgnoreCase(marks.host()) && !names.contains(host(authority));
   }
 
-  /** Without the port. */
+  /** The normalized host of {@code authority}, without the port. */
   private static String host(String authority) {
     int colon = authority.startsWith("[") ? authority.length() : authority.indexOf(':');
     return plain(colon < 0 ? authority : authority.substring(0, colon));
@@ -83,7 +83,7 @@ public final class CrossSiteGuard {
     return small.endsWith(".") ? small.substring(0, small.length() - 1) : small;
   }
 
-  /** No name server is asked for those, so no page can have made them lead here. */
+  /** These hosts need no DNS lookup, so a page cannot rebind them to this node. */
   private static boolean isLocalOrAddress(String host) {
     boolean number = !host.isEmpty() && host.chars().allMatch(next -> next == '.' || isDigit(next));
     return number || host.startsWith("[") || host.equals(LOCAL);

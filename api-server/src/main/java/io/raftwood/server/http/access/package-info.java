@@ -1,2 +1,2 @@
-/** Who may call what: passwords, client certificates, requests of foreign web pages. */
+/** HTTP access control: passwords, client certificates and the cross-site guard. */
 package io.raftwood.server.http.access;

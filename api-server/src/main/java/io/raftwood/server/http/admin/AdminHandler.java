@@ -42,12 +42,10 @@ public final class AdminHandler {
   private final ClusterAdmin admin;
   private final AdminJobs checks = new AdminJobs(System::nanoTime);
 
-  /** Asks {@code admin}. */
   public AdminHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.respond(json(status()))),
@@ -103,7 +101,7 @@ public final class AdminHandler {
     return fields;
   }
 
-  /** Clients recognize the node that responds by {@code certificateEnds}: only it has that. */
+  /** Clients recognize the node that responds by {@code certificateEnds}: no other has it. */
   private Map<String, Object> withCertificate(Map<String, Object> node, Map<String, Long> sampled) {
     long expires = sampled.getOrDefault((String) node.get("name"), 0L);
     if (expires > 0) {
@@ -161,7 +159,7 @@ public final class AdminHandler {
     return fields;
   }
 
-  /** Who is down leads nothing, and what it took for the leader counts no more. */
+  /** A node that is down is never shown as a leader, and its view of the leader is ignored. */
   private static Map<String, Object> fields(ReplicaReport report, Set<String> down) {
     ReplicaStatus status = report.status();
     Map<String, Object> fields = new LinkedHashMap<>();

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Runs one kind of work whose duration grows with the data. A request with the parameter {@code
- * job} starts a job of that name or polls it, and is answered with the result or, after a moment,
- * with the progress. The client names the job, so that it can repeat any request, and so that a
- * node that does not know the parameter just sends the result. Thread-safe.
+ * The background jobs of one admin operation whose duration grows with the data. A request with the
+ * parameter {@code job} starts a job of that name or polls it, and gets the result or, after a
+ * moment, with the progress. The client names the job, so that it can repeat any request, and so
+ * that a node that does not know the parameter just sends the result. Thread-safe.
  */
 final class AdminJobs {
   static final int RUNNING_MAX = 4;
@@ -37,10 +37,9 @@ final class AdminJobs {
 
   private final LongSupplier nanoClock;
 
-  /** The least recently polled first. */
+  /** Ordered by last poll, oldest first. */
   private final Map<String, Job> jobs = new LinkedHashMap<>(KEPT_MAX, 1, true);
 
-  /** Work that was started. */
   static final class Job {
     private final JobProgress progress;
     private final CompletableFuture<Reply> result;
@@ -57,7 +56,7 @@ final class AdminJobs {
   }
 
   /**
-   * Answers {@code call}. Without {@code job} the work has to end within the request.
+   * Responds to {@code call}. Without {@code job} the work has to end within the request.
    *
    * @param subject what the other parameters select: jobs of different subjects are different
    */

@@ -17,7 +17,7 @@ final class AdminParameters {
         .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, name));
   }
 
-  /** The value of {@code node}, which can be a node's name whether there is such a node or not. */
+  /** The value of {@code node}: a well-formed node name, whether or not that node exists. */
   static String nodeName(ApiExchange call) {
     String name = required(call, "node");
     if (!name.matches("[A-Za-z0-9_.-]{1,64}")) {

@@ -32,11 +32,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /**
- * {@code admin/backup/...}: reads what this node's replicas hold, page by page from a view of one
- * moment. Requests are read on I/O threads and answered by {@link LongReads}.
+ * {@code admin/backup/...}: reads what this node's replicas hold, page by page from a point-in-time
+ * view. Requests are read on I/O threads and executed on {@link LongReads}.
  */
 public final class BackupHandler {
-  /** What a page costs a node in memory; a reader that wants less says so. */
+  /** Bounds the memory of one page; a client may request smaller pages. */
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
   private final BackupViews views;
@@ -50,7 +50,6 @@ public final class BackupHandler {
     this.reads = reads;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("POST", "admin/backup/begin", OutcomeGroup.ADMIN, this::begin),
@@ -138,7 +137,7 @@ public final class BackupHandler {
     return Reply.body(Outcome.OK, json, "application/json");
   }
 
-  /** The place to go on is the body: it may be too long for a request line. */
+  /** The cursor is sent as the body: it may be too large for a request line. */
   private void page(ApiExchange call) {
     String view = AdminParameters.required(call, "view");
     int family = (int) AdminParameters.number(call, "family", 255);

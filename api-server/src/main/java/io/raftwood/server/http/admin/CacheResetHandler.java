@@ -17,12 +17,10 @@ import java.util.Optional;
 public final class CacheResetHandler {
   private final CacheAdmin cache;
 
-  /** Asks {@code cache}. */
   public CacheResetHandler(CacheAdmin cache) {
     this.cache = cache;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/cache", OutcomeGroup.ADMIN, this::show),

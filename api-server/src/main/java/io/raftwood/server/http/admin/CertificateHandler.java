@@ -13,21 +13,16 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * {@code admin/nodes/revoke-certificates}: from when on certificates of a node count. Runs on I/O
- * threads.
- */
+/** {@code admin/nodes/revoke-certificates}: revokes a node's older certificates. On I/O threads. */
 public final class CertificateHandler {
   private static final String BEFORE = "before";
 
   private final ClusterAdmin admin;
 
-  /** Asks {@code admin}. */
   public CertificateHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("POST", "admin/nodes/revoke-certificates", OutcomeGroup.ADMIN, this::revoke));

@@ -22,20 +22,18 @@ import java.util.function.Function;
 
 /**
  * {@code admin/nodes/...}, {@code admin/leader/...}, {@code admin/groups/spread|place} and {@code
- * admin/table}: what operators change of nodes, placement and leadership. All may be repeated. An
- * answer says what is wished for now, not that it is done. Runs on I/O threads.
+ * admin/table}: changes of membership, placement and leadership. All may be retried. A response
+ * shows the desired state, which may not be reached yet. Runs on I/O threads.
  */
 public final class ChangeHandler {
   private static final String JSON_TYPE = "application/json";
 
   private final ClusterAdmin admin;
 
-  /** Asks {@code admin}. */
   public ChangeHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     add(routes, "nodes/add", ChangeHandler::add);
@@ -65,8 +63,8 @@ public final class ChangeHandler {
   }
 
   /**
-   * Adds a change, and its plan. The plan has a path of its own because a build that knew no plans
-   * would carry out a change, whatever parameter said that it is not meant.
+   * Adds the routes of a change and of its dry run. The dry run has its own path, because a version
+   * without dry runs would ignore a parameter and apply the change.
    */
   private void add(List<Route> routes, String path, Function<ApiExchange, NodeChange> change) {
     routes.add(

@@ -28,17 +28,15 @@ import java.util.function.Function;
 
 /**
  * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/operations/growth.md. All
- * answer with the state of growth. Runs on I/O threads.
+ * respond with the growth status. Runs on I/O threads.
  */
 public final class GrowthHandler {
   private final ClusterAdmin admin;
 
-  /** Asks {@code admin}. */
   public GrowthHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         route("GET", "growth", call -> admin.growth().look()),
@@ -66,7 +64,7 @@ public final class GrowthHandler {
                 reply -> reply));
   }
 
-  /** Answers a refused plan with {@code outcome}. */
+  /** Maps a rejected plan or an invalid table to {@code outcome}. */
   static CompletableFuture<Reply> orRefusal(CompletableFuture<Reply> reply, Outcome outcome) {
     return reply.exceptionallyCompose(
         failure -> {

@@ -13,9 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code admin/hash-tags}: whether hash tags place keys, and the switch. Runs on I/O threads. */
+/** {@code admin/hash-tags}: shows and switches the use of hash tags. Runs on I/O threads. */
 public record HashTagsHandler(ClusterAdmin admin) {
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/hash-tags", OutcomeGroup.ADMIN, call -> call.respond(status())),

@@ -20,18 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code health}: how the cluster is, for whoever may read. Runs on I/O threads. */
+/** {@code health}: the cluster's health, for users with the read role. Runs on I/O threads. */
 public final class HealthHandler {
   private static final String JSON_TYPE = "application/json";
 
   private final ClusterAdmin admin;
 
-  /** Asks {@code admin}. */
   public HealthHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "health", OutcomeGroup.SERVICE, call -> call.respond(health()))
@@ -63,7 +61,7 @@ public final class HealthHandler {
     fields.put("name", node.name());
     fields.put("http", node.http().toString());
     fields.put("standing", node.standing().word());
-    // Who answers is up, however old its last report is.
+    // The responding node is up, however old its last report is.
     boolean responses = node.name().equals(admin.controls().node());
     fields.put("state", responses ? "up" : AdminHandler.state(node, vitals));
     fields.put(

@@ -28,7 +28,6 @@ public final class HistoryHandler {
     this.longReads = longReads;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "metrics/history", OutcomeGroup.SERVICE, this::history)

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param points the samples that fall into each, oldest first
  */
 record HistorySeries(long start, long step, List<List<NodeSample>> points) {
-  /** More do not show in a chart. Rounding to whole steps may add one. */
+  /** A chart cannot show more points. Rounding to whole steps may add one. */
   private static final int POINTS = 240;
 
   private static final MathContext DIGITS = new MathContext(4);
@@ -111,7 +111,7 @@ record HistorySeries(long start, long step, List<List<NodeSample>> points) {
     return rounded(sum / point.stream().mapToLong(NodeSample::second).distinct().count());
   }
 
-  /** Interpolated within its bucket; beyond the last bound, that bound. */
+  /** A latency percentile, interpolated within its bucket and capped at the last bound. */
   private static Number percentile(List<NodeSample> point, double share) {
     List<Double> bounds = NodeSample.BUCKETS;
     long[] counts = new long[bounds.size()];
@@ -135,7 +135,7 @@ record HistorySeries(long start, long step, List<List<NodeSample>> points) {
     return rounded(lower * MILLIS_PER_SECOND);
   }
 
-  /** Of the last step in which each slot had exactly one leader. */
+  /** The key count at the last step in which each slot had exactly one leader. */
   private static Number keys(List<NodeSample> point) {
     return point.stream()
         .collect(Collectors.groupingBy(NodeSample::second, TreeMap::new, Collectors.toList()))

@@ -32,9 +32,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * {@code admin/import/present} and {@code admin/import/remove}: what an import needs to take or
- * leave a key of Redis as a whole, since {@code admin/import} adds to an object that is there. The
- * body has the names, as items, and {@code db} their database. Answered by {@link LongReads}.
+ * {@code admin/import/present} and {@code admin/import/remove}: let an import skip or replace a
+ * whole Redis key, since {@code admin/import} adds to an existing object. The body has the names,
+ * as items, and {@code db} their database. Runs on {@link LongReads}.
  */
 public final class ImportKeysHandler {
   private final RedisStore store;
@@ -48,14 +48,13 @@ public final class ImportKeysHandler {
     this.reads = reads;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         RestoreHandler.withItems("admin/import/present", this::present),
         RestoreHandler.withItems("admin/import/remove", this::remove));
   }
 
-  /** The names that lie in one group, and what it has answered. */
+  /** The names that belong to one group, and that group's reply. */
   private record Part(List<Bytes> names, RedisReply reply) {}
 
   private void present(ApiExchange call) {

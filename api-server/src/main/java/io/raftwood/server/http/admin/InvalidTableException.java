@@ -1,6 +1,6 @@
 package io.raftwood.server.http.admin;
 
-/** A slot table cannot be used; the message says why. No stack trace: it is ordinary. */
+/** A slot table is invalid; the message says why. An expected error, so it has no stack trace. */
 final class InvalidTableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

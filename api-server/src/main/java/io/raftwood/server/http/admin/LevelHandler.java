@@ -20,12 +20,10 @@ public final class LevelHandler {
 
   private final LevelAdmin levels;
 
-  /** Asks {@code levels}. */
   public LevelHandler(LevelAdmin levels) {
     this.levels = levels;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only(

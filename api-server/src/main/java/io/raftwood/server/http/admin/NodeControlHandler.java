@@ -19,25 +19,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code admin/config}, {@code admin/log-levels} and {@code admin/log-level}: of the node that is
- * asked, never of another. Runs on I/O threads.
+ * {@code admin/config}, {@code admin/log-levels} and {@code admin/log-level}: the settings and log
+ * levels of this node only. Runs on I/O threads.
  */
 public final class NodeControlHandler {
   private static final String JSON_TYPE = "application/json";
   private static final String LOGGER_FORM = "[A-Za-z0-9_.$-]{1,200}";
   private static final String ROOT = "root";
 
-  /** Back to what the configuration says. */
+  /** The level that restores the configured one. */
   private static final String DEFAULT = "default";
 
   private final NodeControls controls;
 
-  /** Asks {@code controls}. */
   public NodeControlHandler(NodeControls controls) {
     this.controls = controls;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only(

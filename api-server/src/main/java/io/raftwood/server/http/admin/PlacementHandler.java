@@ -36,12 +36,10 @@ public final class PlacementHandler {
   private final ClusterAdmin admin;
   private final AdminJobs snapshots = new AdminJobs(System::nanoTime);
 
-  /** Asks {@code admin}. */
   public PlacementHandler(ClusterAdmin admin) {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         onMap("admin/nodes", (map, call) -> json(nodes(map))),
@@ -173,7 +171,7 @@ public final class PlacementHandler {
     return fields;
   }
 
-  /** Nodes by name; a replica of an incarnation that is gone by its peer id. */
+  /** The node names of {@code peers}; a peer that matches no node is shown by its peer ID. */
   private static List<String> names(ClusterMap map, List<PeerId> peers) {
     return peers.stream().map(peer -> name(map, peer)).toList();
   }

@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 
 /**
  * {@code admin/restore/...} and {@code admin/import}: put the items of backups and imports into the
- * groups of the cluster. Every call may be repeated. Answered by {@link LongReads}.
+ * groups of the cluster. Every call may be retried. Runs on {@link LongReads}.
  */
 public final class RestoreHandler {
   /** Revisions go on from that of a backup, and must never overflow. */
@@ -56,7 +56,6 @@ public final class RestoreHandler {
     this.reads = reads;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only("POST", "admin/restore/begin", OutcomeGroup.ADMIN, this::begin),
@@ -102,7 +101,9 @@ public final class RestoreHandler {
     return SlotRule.HASH_TAGS;
   }
 
-  /** A refusal ends the restore: a split that forbids the change would wait for it for ever. */
+  /**
+   * A rejection ends the restore: a split that blocks the rule change would wait for it forever.
+   */
   private CompletableFuture<Reply> adopt(SlotRule rule, Bytes id, ApiExchange call) {
     return admin
         .setSlotRule(rule, call.deadline())
@@ -131,7 +132,7 @@ public final class RestoreHandler {
     put(call, NO_ID, rule.equals("newer") ? RestoreRule.IMPORT : RestoreRule.OVERWRITE);
   }
 
-  /** A restore brings back what was there; but an import makes no table that nobody can read. */
+  /** An import must not create a table whose name no client can use. A restore is not checked. */
   private static void requireNamedTables(Bytes items) {
     try {
       for (Bytes whole : ArchivePage.decodeItems(items)) {

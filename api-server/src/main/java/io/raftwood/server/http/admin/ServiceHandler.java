@@ -20,21 +20,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** {@code livez readyz metrics}: what a supervisor asks. Runs on I/O threads. */
+/** {@code livez readyz metrics}: probes and metrics. Runs on I/O threads. */
 public final class ServiceHandler {
   private final ClusterAdmin admin;
   private final PrometheusRegistry registry;
   private final BooleanSupplier draining;
   private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
 
-  /** Answers from {@code admin} and {@code registry}; not ready once {@code draining}. */
+  /** Reports on {@code admin} and {@code registry}; not ready once {@code draining}. */
   public ServiceHandler(ClusterAdmin admin, PrometheusRegistry registry, BooleanSupplier draining) {
     this.admin = admin;
     this.registry = registry;
     this.draining = draining;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only(
@@ -80,7 +79,7 @@ public final class ServiceHandler {
     return mark + check.name() + (silent ? "" : " " + check.detail()) + "\n";
   }
 
-  /** An alarm is no condition of readiness. */
+  /** Alarms are shown, but do not affect readiness. */
   private static String line(Alarm alarm) {
     return "[!]" + alarm.name() + " " + alarm.detail() + "\n";
   }

@@ -27,7 +27,7 @@ record SlotTable(List<Item> items) {
    * A range of slots and its hosts.
    *
    * @param start the first slot
-   * @param end the first slot behind
+   * @param end exclusive
    * @param first master1, {@code host:port}
    * @param second master2
    */
@@ -63,7 +63,7 @@ record SlotTable(List<Item> items) {
     }
   }
 
-  /** What the table comes to: every slot in one range, in slot order. */
+  /** The ranges with all changes applied: every slot in one range, in slot order. */
   List<Range> effective() {
     return items.stream().flatMap(Item::effective).toList();
   }

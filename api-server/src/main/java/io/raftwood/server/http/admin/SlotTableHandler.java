@@ -47,7 +47,6 @@ public final class SlotTableHandler {
     this.strict = settings.dialect().strict();
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("get_table", OutcomeGroup.INFO, call -> call.respond(table())),
@@ -165,7 +164,7 @@ public final class SlotTableHandler {
         .thenCompose(result -> redeemed(call, id, table, repetitions, result));
   }
 
-  /** A map that has moved on (a node was started, say) leaves the id good: once more, then. */
+  /** An epoch mismatch (after a node has started, say) leaves the id valid, so retry. */
   private CompletableFuture<Reply> redeemed(
       ApiExchange call, long id, SlotTable table, int repetitions, ClusterResult result) {
     if (result instanceof ClusterResult.EpochMismatch) {

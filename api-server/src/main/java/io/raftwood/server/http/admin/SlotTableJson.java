@@ -25,7 +25,7 @@ final class SlotTableJson {
   private static final String NO_JSON = "not JSON";
   private static final int HOST_LENGTH_MAX = 300;
 
-  /** What a header can hold. */
+  /** Values that can be quoted in an {@code Error} header. */
   private static final Pattern SHORT = Pattern.compile("[!-~]{1,20}");
 
   private static final Bytes MARK = Bytes.utf8("\ufeff");
@@ -66,7 +66,7 @@ final class SlotTableJson {
     return whole;
   }
 
-  /** Why {@code json} is no JSON: the parser guesses at it, and drops what is said twice. */
+  /** Why {@code json} is not strict JSON: the parser is lenient, and drops duplicate fields. */
   private static Optional<String> inexact(Bytes json) {
     try {
       JsonMember.byName(JsonObjectText.members(json));
@@ -84,7 +84,7 @@ final class SlotTableJson {
         field(element, "decrease").map(SlotTableJson::decrease));
   }
 
-  /** Without both halves it means nothing, as with the original. */
+  /** As in the original, an {@code increase} without both halves is ignored. */
   private static Optional<Increase> increase(Object value) {
     Optional<Object> low = field(value, "low");
     Optional<Object> high = field(value, "high");

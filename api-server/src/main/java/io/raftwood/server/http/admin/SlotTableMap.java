@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Between slot tables and the cluster map: master1 is a group's first voter, master2 its second.
- * Groups of fewer voters name the one they have twice. A table says what is wanted: replicas move
- * accordingly, and a group is split where its hosts differ.
+ * The translation between slot tables and the cluster map: master1 is a group's first voter,
+ * master2 its second. Groups of fewer voters name their only voter twice. A table is the desired
+ * state: replicas move accordingly, and a group is split where its hosts differ.
  */
 final class SlotTableMap {
   private static final Pattern SHOWN = Pattern.compile("[A-Za-z0-9_.:-]{1,80}");
@@ -28,7 +28,7 @@ final class SlotTableMap {
     this.map = map;
   }
 
-  /** The table that {@code map} is, one element for each data group. */
+  /** The cluster map as a slot table, one element for each data group. */
   SlotTable table() {
     return new SlotTable(map.dataGroups().stream().map(this::item).toList());
   }
@@ -43,12 +43,12 @@ final class SlotTableMap {
     return map.node(node).map(found -> found.http().toString()).orElse(node);
   }
 
-  /** Whether {@code table} cuts a group, or meets growth that is under way. */
+  /** Whether {@code table} splits a group, or the cluster is already growing. */
   boolean needsGrowth(SlotTable table) {
     return targets(table).size() > map.dataGroups().size() || map.sharding().isGrowing();
   }
 
-  /** Who is to lead each data group first and second, by a table that cuts none. */
+  /** The first two voters of each data group, for a table that splits no group. */
   Map<String, List<String>> firsts(SlotTable table) {
     return targets(table).stream()
         .collect(Collectors.toMap(target -> target.groupIn(map).name(), Target::voters));

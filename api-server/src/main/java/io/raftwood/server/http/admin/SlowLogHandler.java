@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code admin/slowlog}: of the node that is asked, never of another. Runs on I/O threads. */
+/** {@code admin/slowlog}: the slow log of this node only. Runs on I/O threads. */
 public final class SlowLogHandler {
   private static final String JSON_TYPE = "application/json";
 
@@ -27,7 +27,6 @@ public final class SlowLogHandler {
     this.slow = slow;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/slowlog", OutcomeGroup.ADMIN, call -> call.respond(requests())));

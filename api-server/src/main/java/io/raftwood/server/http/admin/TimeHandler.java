@@ -20,12 +20,10 @@ import java.util.Map;
 public final class TimeHandler {
   private final TimeAdmin time;
 
-  /** Asks {@code time}. */
   public TimeHandler(TimeAdmin time) {
     this.time = time;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.only(

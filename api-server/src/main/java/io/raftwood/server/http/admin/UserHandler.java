@@ -30,8 +30,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * {@code admin/users}: who may use the HTTP port. A password comes as a request's body and is
- * hashed on {@link PasswordWork}; neither it nor its hash ever leaves. Runs on I/O threads.
+ * {@code admin/users}: user management. A password comes as a request's body and is hashed on
+ * {@link PasswordWork}; neither it nor its hash is ever returned. Runs on I/O threads.
  */
 public final class UserHandler {
   private static final String JSON_TYPE = "application/json";
@@ -48,7 +48,6 @@ public final class UserHandler {
     this.settings = settings;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     Access first = settings.firstUserConfigured() ? Access.ADMIN : Access.FIRST_USER;
     return List.of(
@@ -118,8 +117,8 @@ public final class UserHandler {
   }
 
   /**
-   * Whoever was let in without a name may make the first user and nothing else, whatever this node
-   * knows of users: it may have been wrong, or may be by now.
+   * An anonymous client may only create the first user, whatever this node knows of users: its list
+   * may be stale.
    */
   private UserRule rule(ApiExchange call) {
     if (settings.authentication() && call.user().isEmpty()) {

@@ -27,7 +27,6 @@ public final class WhoAmIHandler {
     this.authentication = authentication;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "whoami", OutcomeGroup.SERVICE, this::respond).with(Access.USER));

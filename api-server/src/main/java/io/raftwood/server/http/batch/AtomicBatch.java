@@ -13,16 +13,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A batch that is applied as one: all its commands have one place in their group's log, so that
- * nobody ever sees a part of them. A condition that fails is the answer to its own line and takes
- * nothing back of the others. Whatever cannot be done so is refused as a whole.
+ * An atomic batch: all its commands share one position in their group's log, so no reader sees only
+ * some of them. A failed condition is reported for its own line and rolls back no other. A batch
+ * that cannot be applied atomically is rejected as a whole.
  */
 final class AtomicBatch {
   private final ApiExchange call;
   private final List<BatchLine> lines;
   private final BatchResponses responses;
 
-  /** Answers {@code call}, whose body holds {@code lines}, with {@code responses}. */
   AtomicBatch(ApiExchange call, List<BatchLine> lines, BatchResponses responses) {
     this.call = call;
     this.lines = lines;
@@ -30,10 +29,10 @@ final class AtomicBatch {
   }
 
   /**
-   * Begins.
+   * Executes the batch.
    *
-   * @param bundle what the commands travel with
-   * @param refusals what is said to lines that the caller may not give: here to all
+   * @param bundle carries the commands
+   * @param refusals the response for each access that the caller lacks; any one rejects the batch
    */
   void run(Bundle bundle, Map<Access, Reply> refusals) {
     if (!refusals.isEmpty()) {
@@ -66,7 +65,7 @@ final class AtomicBatch {
     responded.run();
   }
 
-  /** Why the line cannot be one of several. Nothing is done before the bundle leaves. */
+  /** Starts the line; returns why it cannot be in the batch. Nothing executes before the send. */
   private Optional<String> begun(BatchLine line, BatchedRequest one) {
     if (!line.route().family().writes()) {
       return Optional.of("it does not write");

@@ -13,17 +13,19 @@ import java.util.Optional;
 
 /**
  * The fields of one call of a batch as they are read: its name, its body, its idempotency key and
- * its parameters. The {@code val} of a call that takes a body is its body. Of calls on trees the
- * parameters are the form.
+ * its parameters. The {@code val} of a call that takes a body is its body. The parameters of a tree
+ * call are its form.
  */
 final class BatchFields implements LineFields<BatchLine> {
   private static final String CALL = "call";
   private static final String TREES = "dt/";
 
-  /** Of a longer value no more is kept: so much is enough for its call to refuse it. */
+  /**
+   * Larger values are truncated to this size, which is still enough for the call to reject them.
+   */
   private static final int PARAMETER_BYTES_MAX = (2 << 20) + 1;
 
-  /** No call takes as much, and percent-encoded it may be three times more. */
+  /** More than any call accepts; percent-encoding may triple the size. */
   private static final int PARAMETERS_BYTES_MAX = 8 << 20;
 
   private final Map<String, Route> calls;
@@ -38,7 +40,7 @@ final class BatchFields implements LineFields<BatchLine> {
     this.calls = calls;
   }
 
-  /** What is wrong with a call, in words that a header can hold. */
+  /** A malformed call; the message must be fit for a header. */
   static final class MalformedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** How the calls of a batch, and the answers to them, are written down. */
+/** The wire format of a batch's calls and responses. */
 interface BatchFormat {
   /** The form that the request's {@code Content-Type} names: JSON, unless it is the binary one. */
   static BatchFormat of(Optional<String> contentType) {
@@ -19,26 +19,26 @@ interface BatchFormat {
   }
 
   /**
-   * The lines in the body of a request, which is not empty.
+   * Parses the non-empty body of a request.
    *
-   * @param fields makes what takes the fields of a line
-   * @throws RequestRefusedException naming the first line that has not the form
+   * @param fields creates the collector of one line's fields
+   * @throws RequestRefusedException naming the first malformed line
    */
   <T> List<T> read(Bytes body, Supplier<LineFields<T>> fields);
 
-  /** The lines in the body of {@code call}, once there is memory for them. */
+  /** Reserves memory for the lines in the body of {@code call}, then parses them. */
   default <T> List<T> read(ApiExchange call, Supplier<LineFields<T>> fields) {
-    // They hold a copy of the body, whose parameters are percent-encoded.
+    // The lines hold a copy of the body, with percent-encoded parameters.
     if (call.body().length() > ByteBudget.SHORT_BYTES) {
       call.memory().add(2L * call.body().length());
     }
     return read(call.body(), fields);
   }
 
-  /** Takes the answers. */
+  /** A new writer for the responses. */
   ResponseFields responses();
 
-  /** The refusal of a batch whose call {@code number}, from 1, has not the form. */
+  /** The rejection of a batch whose call {@code number}, from 1, is malformed. */
   static RequestRefusedException malformed(int number, String why) {
     return new RequestRefusedException(Outcome.MALFORMED_LINE, "line " + number + ": " + why);
   }

@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * {@code batch}: many calls in one request, each answered as the call alone would be. Runs on I/O
- * threads.
+ * {@code batch}: many calls in one request, each with the response that it would get alone. Runs on
+ * I/O threads.
  */
 public final class BatchHandler {
   private static final Set<OutcomeGroup> FAMILIES =
@@ -41,7 +41,9 @@ public final class BatchHandler {
           OutcomeGroup.TREE,
           OutcomeGroup.TREE_READ);
 
-  /** They take as long as their page, and have threads of their own. */
+  /**
+   * Calls whose duration grows with their page: they have their own threads and are not batched.
+   */
   private static final Set<String> TAKE_LONG = Set.of("dt/load", "dt/range", "dt/list");
 
   private final Map<String, Route> calls;
@@ -53,9 +55,8 @@ public final class BatchHandler {
   /**
    * Serves calls of {@code routes}.
    *
-   * @param bundles makes what commands travel with
-   * @param table what their answers look like
-   * @param crowded whether there is no room for what commands read
+   * @param bundles creates the bundles that carry commands
+   * @param crowded whether the response budget is exhausted
    */
   public BatchHandler(
       List<Route> routes,
@@ -70,7 +71,7 @@ public final class BatchHandler {
     this.crowded = crowded;
   }
 
-  /** Those of {@code routes} in {@code groups} that can stand in a line, by their operations. */
+  /** The routes in {@code groups} that a line may call, by operation name. */
   static Map<String, Route> calls(List<Route> routes, Set<OutcomeGroup> groups) {
     Map<String, Route> calls = new HashMap<>();
     for (Route route : routes) {
@@ -81,7 +82,6 @@ public final class BatchHandler {
     return calls;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(new Route("/batch", "batch", OutcomeGroup.BATCH, true, "POST", this::batch));
   }
@@ -119,7 +119,7 @@ public final class BatchHandler {
     return text.equals("true");
   }
 
-  /** What is said to commands that the caller may not give, by what they need. */
+  /** The rejection for each access that a line needs and the caller lacks. */
   static CompletableFuture<Map<Access, Reply>> admitted(ApiExchange call, List<BatchLine> lines) {
     CompletableFuture<Map<Access, Reply>> all = CompletableFuture.completedFuture(Map.of());
     Set<Access> needed = EnumSet.noneOf(Access.class);

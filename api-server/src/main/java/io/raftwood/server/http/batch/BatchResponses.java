@@ -11,8 +11,8 @@ import io.raftwood.server.http.call.TreeEnvelope;
 import java.util.List;
 
 /**
- * The answers to a batch: for each line the fields that the call alone would have been answered
- * with. Confined to one thread.
+ * The responses to a batch: for each line the fields that the call would get alone. Confined to one
+ * thread.
  */
 final class BatchResponses {
   private static final Bytes TRUE = Bytes.utf8("true");
@@ -21,19 +21,18 @@ final class BatchResponses {
   private final HttpMetrics metrics;
   private final ResponseFields fields;
 
-  /** As {@code table} says, into {@code fields}; counted in {@code metrics}. */
   BatchResponses(OutcomeTable table, HttpMetrics metrics, ResponseFields fields) {
     this.table = table;
     this.metrics = metrics;
     this.fields = fields;
   }
 
-  /** Their length so far. */
+  /** The size of the responses so far. */
   int bytes() {
     return fields.length();
   }
 
-  /** What {@code reply} takes until all have left: itself, and its pieces with as much to spare. */
+  /** The memory that {@code reply} needs until it is sent: its body, plus twice its encoding. */
   long memoryOf(Reply reply) {
     return reply.body().length() + 2 * fields.lengthOf(reply.body());
   }
@@ -43,7 +42,7 @@ final class BatchResponses {
     return table.row(route.family(), reply.outcome()).errorToken(reply.detail());
   }
 
-  /** Adds what {@code route} has answered. */
+  /** Adds the response of a call to {@code route}. */
   void add(Route route, Reply reply) {
     metrics.batched(route.operation(), reply.outcome());
     OutcomeRow row = table.row(route.family(), reply.outcome());
@@ -63,7 +62,7 @@ final class BatchResponses {
     fields.end();
   }
 
-  /** The answer to the batch. */
+  /** The response to the batch. */
   Reply reply() {
     return Reply.pieces(fields.pieces(), fields.type());
   }

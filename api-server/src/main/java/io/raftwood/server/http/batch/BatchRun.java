@@ -15,14 +15,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A batch under way. Lines next to each other that all write, or all read, are carried out at once;
- * the next ones begin when these are answered, so that every line sees what those above it did.
+ * A non-atomic batch in flight. Adjacent lines that all write, or all read, execute concurrently;
+ * the next round starts when they have completed, so every line sees the effects of earlier rounds.
  */
 final class BatchRun {
-  /** Most lines that read at once: their answers are in memory together. */
+  /** Most lines that read at once: their responses are in memory together. */
   private static final int READS_MAX = 256;
 
-  /** Once the answers are as long as this, further lines that read are refused. */
+  /** Once the responses reach this size, further reads are rejected. */
   private static final int RESPONSES_BYTES_MAX = 32 << 20;
 
   private final ApiExchange call;
@@ -33,9 +33,9 @@ final class BatchRun {
   private int done;
 
   /**
-   * Answers {@code call}, whose body holds {@code lines}, with {@code responses}.
+   * Responds to {@code call}, whose body holds {@code lines}.
    *
-   * @param crowded whether there is no room for what lines read
+   * @param crowded whether the response budget is exhausted
    */
   BatchRun(
       ApiExchange call, List<BatchLine> lines, BatchResponses responses, BooleanSupplier crowded) {
@@ -46,9 +46,9 @@ final class BatchRun {
   }
 
   /**
-   * Begins.
+   * Executes the next round, or responds after the last.
    *
-   * @param refusals what is said to lines that the caller may not give
+   * @param refusals the response for each access that the caller lacks
    */
   void run(Supplier<Bundle> bundles, Map<Access, Reply> refusals) {
     if (done == lines.size()) {
@@ -58,7 +58,7 @@ final class BatchRun {
     List<BatchLine> next = lines.subList(done, end());
     done += next.size();
     Bundle bundle = bundles.get();
-    // One more than there are lines: none of them ends the round before the bundle has left.
+    // One more than there are lines, so that the round cannot end before the bundle is sent.
     AtomicInteger open = new AtomicInteger(next.size() + 1);
     List<BatchedRequest> calls = new ArrayList<>(next.size());
     Runnable responded =
@@ -85,7 +85,7 @@ final class BatchRun {
     responded.run();
   }
 
-  /** Only who has read knows how long an answer is. From any thread. */
+  /** Checks a response against the budget, as its size is known only after the read. Any thread. */
   private Reply kept(Reply read) {
     if (read.body().isEmpty()) {
       return read;
@@ -94,7 +94,7 @@ final class BatchRun {
     return fits ? read : Reply.of(Outcome.OVERLOADED);
   }
 
-  /** First the least that it can take: to find out the rest means to go through its bytes. */
+  /** Reserves the minimum first: computing the exact size means scanning the bytes. */
   private boolean reserve(Reply read) {
     long least = 3L * read.body().length();
     return call.memory().tryAdd(least)

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A line of a batch as its endpoint sees it. Answered from any thread. */
+/** A line of a batch as its handler sees it. Any thread may respond. */
 final class BatchedRequest implements ApiExchange {
   private final ApiExchange batch;
   private final BatchLine line;
@@ -32,13 +32,13 @@ final class BatchedRequest implements ApiExchange {
   /**
    * A call within {@code batch}.
    *
-   * @param responded is told once that there is a {@link #reply}
+   * @param responded runs once when there is a {@link #reply}
    */
   BatchedRequest(ApiExchange batch, BatchLine line, Bundle bundle, Runnable responded) {
     this(batch, line, bundle, UnaryOperator.identity(), responded);
   }
 
-  /** The same; {@code kept} says what is kept of an answer, as soon as it is there. */
+  /** A call whose response passes through {@code kept}, which may replace it, on arrival. */
   BatchedRequest(
       ApiExchange batch,
       BatchLine line,
@@ -52,7 +52,7 @@ final class BatchedRequest implements ApiExchange {
     this.responded = responded;
   }
 
-  /** Has the endpoint answer. */
+  /** Invokes the route's handler. */
   void begin() {
     try {
       line.route().handler().accept(this);
@@ -61,7 +61,7 @@ final class BatchedRequest implements ApiExchange {
     }
   }
 
-  /** What it was answered with; empty as long as it was not. */
+  /** The response; empty until there is one. */
   Optional<Reply> reply() {
     return Optional.ofNullable(reply.get());
   }

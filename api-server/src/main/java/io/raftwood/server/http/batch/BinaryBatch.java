@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Calls and answers as bytes with their lengths before them: nothing is escaped, nothing is
- * searched for. A call is its name, then names and values of its fields, then an empty name.
+ * The binary batch format, with length-prefixed fields: nothing is escaped, nothing is searched
+ * for. A call is its name, then names and values of its fields, then an empty name.
  */
 final class BinaryBatch implements BatchFormat {
-  /** The media type of requests and of answers. */
+  /** The media type of requests and of responses. */
   static final String TYPE = "application/x-raftwood-batch";
 
   @Override

@@ -3,7 +3,7 @@ package io.raftwood.server.http.batch;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** An answer is its status, then names and values of its fields, then an empty name. */
+/** The binary response format: a status, then field names and values, then an empty name. */
 final class BinaryResponseFields implements ResponseFields {
   private final ResponseChunks out = new ResponseChunks();
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Calls and answers as lines of JSON: each an object with the fields. The last line of a request
- * may lack its end; a byte-order mark, a carriage return before a line's end and lines of blanks
- * mean nothing. A field that ends with {@code 64} is base64 of the one that is meant.
+ * The JSON batch format: one object per line. The last line of a request may lack its line feed; a
+ * byte-order mark, a trailing carriage return and blank lines are ignored. A field whose name ends
+ * in {@code 64} holds the base64 of the field without that suffix.
  */
 final class JsonBatch implements BatchFormat {
   private static final String BASE64_SUFFIX = "64";

@@ -6,16 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/**
- * An answer is a line with an object. Bytes that are no text stand in base64, with another name.
- */
+/** The JSON response format: one object per line. Binary values are base64, named {@code ...64}. */
 final class JsonResponseFields implements ResponseFields {
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
-  /** So much is encoded at a time; base64 takes three bytes together. */
+  /** The bytes encoded at a time; a multiple of three for base64. */
   private static final int SLICE_BYTES = 3 << 15;
 
-  /** A text of control characters takes six times its length: beyond this it stands in base64. */
+  /** Escaping can grow text sixfold; text that would exceed this size is sent as base64. */
   private static final int TEXT_BYTES_MAX = 64 << 20;
 
   private final ResponseChunks out = new ResponseChunks();

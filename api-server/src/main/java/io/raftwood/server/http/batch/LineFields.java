@@ -8,9 +8,9 @@ interface LineFields<T> {
   boolean isCall(String name);
 
   /**
-   * Takes the name of the call.
+   * Sets the name of the call.
    *
-   * @param field that it stood in
+   * @param field the field that held the name
    */
   void call(String field, String name);
 
@@ -18,7 +18,7 @@ interface LineFields<T> {
   void take(String name, Bytes value);
 
   /**
-   * All of it.
+   * The complete line.
    *
    * @param number of the line, from 1
    */

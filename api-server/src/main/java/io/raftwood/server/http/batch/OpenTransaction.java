@@ -32,8 +32,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A transaction under way. Each line is read, and in the end answered, by the endpoint of its call;
- * what they would send travels as one command. Confined to one thread at a time.
+ * A transaction in flight. Each line is parsed by the handler of its call, which also builds its
+ * response; the handlers' commands and queries are sent as one command. Confined to one thread at a
+ * time.
  */
 final class OpenTransaction {
   private static final Step PROBE =
@@ -50,7 +51,6 @@ final class OpenTransaction {
   private final TransactionParts parts = new TransactionParts();
   private final List<BatchedRequest> calls = new ArrayList<>();
 
-  /** Answers {@code call}, whose body holds {@code lines}, by {@code fields}. */
   OpenTransaction(
       ApiExchange call,
       List<TransactionLine> lines,
@@ -64,7 +64,6 @@ final class OpenTransaction {
     this.metrics = metrics;
   }
 
-  /** Has {@code transactions} carry it out. */
   void run(Transactions transactions) {
     try {
       lines.forEach(this::begin);
@@ -84,7 +83,7 @@ final class OpenTransaction {
     }
   }
 
-  /** Nothing is done before the transaction leaves: who answers at once has refused the line. */
+  /** Nothing executes before the send, so a handler that responds at once has rejected the line. */
   private void begin(TransactionLine line) {
     BatchedRequest one = new BatchedRequest(call, line.call(), parts, () -> {});
     calls.add(one);
@@ -152,7 +151,7 @@ final class OpenTransaction {
                     : Optional.of(ended));
   }
 
-  /** The group of all lines; empty while that of one is not known. */
+  /** The group of all lines; empty while any line's group is unknown. */
   private Optional<String> owner() {
     List<Optional<String>> groups =
         parts.parts().stream().map(part -> part.owner().get()).distinct().toList();
@@ -205,7 +204,7 @@ final class OpenTransaction {
     return at(place).stream().map(i -> parts.parts().get(i).step()).toList();
   }
 
-  /** Where in the request the lines of one place stand. */
+  /** The indexes of the lines of one clause. */
   private List<Integer> at(Clause place) {
     List<Integer> found = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -259,7 +258,7 @@ final class OpenTransaction {
     return lines.stream().filter(line -> line.place().isCondition()).toList();
   }
 
-  /** What the endpoint of the line says to its result. */
+  /** Passes a line's result to its handler, and returns the handler's response. */
   private Reply reply(int line, Bytes result, long index) {
     Part part = parts.parts().get(line);
     part.response().complete(new Replicated<>(result, index, false));

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The answers of a batch in pieces, which are never joined: a heap may have no room for one array
- * of their length. Confined to one thread.
+ * A batch's responses as chunks that are never joined: the heap may have no space for one array of
+ * their total size. Confined to one thread.
  */
 final class ResponseChunks {
   private static final int PIECE_BYTES = 64 << 10;
@@ -16,7 +16,7 @@ final class ResponseChunks {
   private ByteWriter open = new ByteWriter(1024);
   private int closedBytes;
 
-  /** Takes what is short. */
+  /** The writer for small fields. */
   ByteWriter writer() {
     if (open.length() > PIECE_BYTES) {
       close();
@@ -24,7 +24,7 @@ final class ResponseChunks {
     return open;
   }
 
-  /** Takes bytes of any length; long ones are not copied. */
+  /** Appends bytes of any size; large ones are not copied. */
   void add(Bytes bytes) {
     if (bytes.length() < PIECE_BYTES) {
       writer().raw(bytes);
@@ -45,7 +45,7 @@ final class ResponseChunks {
     return closedBytes + open.length();
   }
 
-  /** All of them, in order. */
+  /** All chunks, in order. */
   List<Bytes> pieces() {
     close();
     return pieces;

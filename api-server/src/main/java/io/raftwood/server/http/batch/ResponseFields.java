@@ -3,24 +3,22 @@ package io.raftwood.server.http.batch;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** Takes the answers to a batch, one after another, field by field. Confined to one thread. */
+/** The writer of a batch's responses, field by field. Confined to one thread. */
 interface ResponseFields {
-  /** The media type of all. */
+  /** The media type of the whole response. */
   String type();
 
   /** Bytes so far. */
   int length();
 
-  /** All answers. */
+  /** All responses, as chunks. */
   List<Bytes> pieces();
 
-  /** The next answer begins. */
+  /** The next response begins. */
   void begin(int status);
 
-  /** A field that is a number. */
   void number(String name, long value);
 
-  /** A field that is text. */
   void text(String name, String value);
 
   /** A field that is JSON. */
@@ -29,9 +27,9 @@ interface ResponseFields {
   /** A field that may be any bytes. */
   void bytes(String name, Bytes value);
 
-  /** At most about how long {@link #bytes} makes {@code value}. */
+  /** An approximate upper bound on the size of {@code value} as {@link #bytes} encodes it. */
   long lengthOf(Bytes value);
 
-  /** The answer is complete. */
+  /** The response is complete. */
   void end();
 }

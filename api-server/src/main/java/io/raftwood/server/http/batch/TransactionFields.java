@@ -60,7 +60,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
     return PLACES.containsKey(field);
   }
 
-  /** In the binary form there is no such field: the name stands behind its word. */
+  /** The binary format has no clause field: the clause's keyword precedes the call's name. */
   @Override
   public void call(String field, String called) {
     if (place.isPresent()) {

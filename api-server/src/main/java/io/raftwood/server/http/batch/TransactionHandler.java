@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** {@code txn}: calls that are carried out as one, if records are as expected. On I/O threads. */
+/** {@code txn}: calls that execute atomically if their conditions hold. Runs on I/O threads. */
 public final class TransactionHandler {
   private static final Set<OutcomeGroup> FAMILIES =
       EnumSet.of(
@@ -40,8 +40,7 @@ public final class TransactionHandler {
   /**
    * Serves calls of {@code routes}.
    *
-   * @param table what their answers look like
-   * @param crowded whether there is no room for what calls read
+   * @param crowded whether the response budget is exhausted
    */
   public TransactionHandler(
       List<Route> routes,
@@ -56,7 +55,6 @@ public final class TransactionHandler {
     this.crowded = crowded;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(new Route("/txn", "txn", OutcomeGroup.BATCH, true, "POST", this::transaction));
   }

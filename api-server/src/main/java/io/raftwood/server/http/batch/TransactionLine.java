@@ -5,23 +5,22 @@ import io.raftwood.raft.transaction.Expectation;
 /**
  * One line of a transaction.
  *
- * @param place what the call is for
+ * @param place the line's clause
  * @param call as in a batch
- * @param expected what a condition wants of the record; of no meaning elsewhere
+ * @param expected what a condition expects of the record; unused in other clauses
  */
 record TransactionLine(Clause place, BatchLine call, Expectation expected) {
-  /** What a call is for. */
+  /** The role of a line in its transaction. */
   enum Clause {
     /** A condition that is to hold. */
     IF,
     /** A condition that is not to hold. */
     IF_NOT,
-    /** To be carried out if all conditions are met. */
+    /** Executed if all conditions are met. */
     THEN,
-    /** To be carried out if not. */
+    /** Executed if a condition is not met. */
     ELSE;
 
-    /** Whether it is a condition. */
     boolean isCondition() {
       return this == IF || this == IF_NOT;
     }

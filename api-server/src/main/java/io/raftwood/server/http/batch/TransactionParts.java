@@ -14,14 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Takes what the calls of a transaction would send, so that it becomes one command. Confined to one
- * thread.
+ * A bundle that collects a transaction's commands and queries, so that they become one command.
+ * Confined to one thread.
  */
 final class TransactionParts implements Bundle {
   private final List<Part> parts = new ArrayList<>();
 
   /**
-   * What a call would send.
+   * The command or query of one call.
    *
    * @param owner names the group of its records
    * @param response to be completed with its result
@@ -29,7 +29,7 @@ final class TransactionParts implements Bundle {
   record Part(
       Supplier<Optional<String>> owner, Step step, CompletableFuture<Replicated<Bytes>> response) {}
 
-  /** What there is so far, in the order in which it came. */
+  /** The parts so far, in the order in which they were added. */
   List<Part> parts() {
     return parts;
   }
@@ -52,7 +52,7 @@ final class TransactionParts implements Bundle {
     return part.response();
   }
 
-  /** The transaction has the steps: once it is encoded, they need not stay in memory. */
+  /** Drops the payloads, so that they can be freed once the transaction has been encoded. */
   void dropPayloads() {
     parts.replaceAll(
         part ->
@@ -67,7 +67,7 @@ final class TransactionParts implements Bundle {
     return Optional.empty();
   }
 
-  /** Does nothing: the transaction sends them. */
+  /** Does nothing: the transaction sends the parts. */
   @Override
   public void send() {
     // see above

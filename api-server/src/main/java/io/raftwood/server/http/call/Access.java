@@ -3,9 +3,9 @@ package io.raftwood.server.http.call;
 import io.raftwood.cluster.user.Role;
 import java.util.Optional;
 
-/** Who may call an endpoint when passwords are asked for. */
+/** The access level that an endpoint requires when authentication is on. */
 public enum Access {
-  /** Anybody. */
+  /** Any client, even an anonymous one. */
   FREE(Optional.empty()),
   /** Every user. */
   USER(Optional.empty()),
@@ -15,7 +15,7 @@ public enum Access {
   WRITE(Optional.of(Role.WRITE)),
   /** Users with {@link Role#ADMIN}. */
   ADMIN(Optional.of(Role.ADMIN)),
-  /** As {@link #ADMIN}; and, while there is no user at all, whoever calls from this machine. */
+  /** Like {@link #ADMIN}, but also any client on this machine while there is no user. */
   FIRST_USER(Optional.of(Role.ADMIN));
 
   private final Optional<Role> role;

@@ -30,16 +30,16 @@ public interface ApiExchange {
   /** The first value of a header, one character for each byte. */
   Optional<String> header(String name);
 
-  /** For what is kept beside the body and one copy of it; given back with the answer. */
+  /** Memory beyond the body and one copy of it; released when the response is ready. */
   Reservation memory();
 
-  /** Until when the answer must be known. */
+  /** The deadline for the response. */
   Deadline deadline();
 
   /** Runs tasks on this request's I/O thread. */
   Executor executor();
 
-  /** What the commands and queries of this call travel with; empty if they travel alone. */
+  /** The bundle that carries this call's commands and queries; empty if they are sent alone. */
   Optional<Bundle> bundle();
 
   /**
@@ -48,13 +48,12 @@ public interface ApiExchange {
    */
   CompletableFuture<Reply> verdict(Access access);
 
-  /** Answers. Only the first answer counts. */
+  /** Sends the response. Only the first call counts. */
   void respond(Reply reply);
 
   /**
-   * Answers when {@code stage} completes: at once, if it has. Whoever completes it on another
-   * thread than {@link #executor}'s costs a hand-over. A failure is answered as {@link ErrorMapper}
-   * says.
+   * Responds when {@code stage} completes: at once, if it has. Completion on another thread than
+   * {@link #executor}'s costs a hand-over. {@link ErrorMapper} maps a failure to its response.
    */
   <T> void respondWhen(CompletionStage<T> stage, Function<T, Reply> toReply);
 
@@ -69,12 +68,12 @@ public interface ApiExchange {
         });
   }
 
-  /** The name of the user who calls; empty if nobody was asked for one. */
+  /** The caller's user name; empty if the request is anonymous. */
   default Optional<String> user() {
     return Optional.empty();
   }
 
-  /** The connection that the request came on. Only a request of its own has one. */
+  /** The request's connection. A call within a batch has none. */
   default ConnectedChannel connection() {
     throw new IllegalStateException("a call within another one has no connection");
   }
@@ -84,15 +83,12 @@ public interface ApiExchange {
     return Optional.empty();
   }
 
-  /**
-   * Keeps the request open, whatever time limits there are, until it is answered. Only a request of
-   * its own can be.
-   */
+  /** Exempts the request from timeouts until it gets a response. Not for a call within a batch. */
   default void hold(LongRequestListener holder) {
     throw new IllegalStateException("a call within another one cannot stay open");
   }
 
-  /** Answers a request that is {@linkplain #hold held} piece by piece. */
+  /** Begins a streamed response to a {@linkplain #hold held} request. */
   default StreamedResponse stream(String contentType) {
     throw new IllegalStateException("a call within another one has one answer");
   }

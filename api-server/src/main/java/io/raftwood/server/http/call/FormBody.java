@@ -24,7 +24,7 @@ public final class FormBody {
     if (!nothing && !type.map(FormBody::isForm).orElse(false)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "Content-Type");
     }
-    // Names and values are cut out of the text, and decoded.
+    // Parsing copies the body twice: as text, and as decoded names and values.
     if (call.body().length() > ByteBudget.SHORT_BYTES) {
       call.memory().add(2L * call.body().length());
     }

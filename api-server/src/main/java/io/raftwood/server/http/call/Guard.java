@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What keeps a write from doing harm, and the names that people take for it. Unknown parameters are
- * ignored, so a write with one of these names in place of the guard would be done unguarded.
- * docs/api/outcomes.md lists them.
+ * A safeguard of a write, with its common misspellings. Unknown parameters are ignored, so a write
+ * with one of these names in place of the guard would execute unguarded. docs/api/outcomes.md lists
+ * them.
  */
 public enum Guard {
   /** The version that a record must have. */
@@ -20,10 +20,10 @@ public enum Guard {
   IDEMPOTENCY_KEY(
       "the header Idempotency-Key, or idempotency-key in a line of a batch",
       Set.of("idempotencykey", "xidempotencykey", "idempotentkey", "idempotencytoken")),
-  /** That a batch is applied as one. */
+  /** The flag that makes a batch atomic. */
   ATOMIC("atomic", Set.of("atomic", "atomically"));
 
-  /** A name comes back in a header. */
+  /** Bounded because the name is echoed in a header. */
   private static final int NAME_LENGTH_MAX = 32;
 
   private final String advice;
@@ -57,16 +57,16 @@ public enum Guard {
         "ifnot");
   }
 
-  /** Whether {@code name} is taken for it: case, hyphens and underscores do not count. */
+  /** Whether {@code name} is a spelling of this guard, ignoring case, hyphens and underscores. */
   public boolean isMeantBy(String name) {
     return name.length() <= NAME_LENGTH_MAX
         && spellings.contains(name.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT));
   }
 
   /**
-   * For a write that lacks this guard, and has parameters of these {@code names}.
+   * Checks the parameter {@code names} of a write that lacks this guard.
    *
-   * @throws RequestRefusedException when one of them means it
+   * @throws RequestRefusedException when one of them is a misspelling of the guard
    */
   public void refuseMisspelled(List<String> names) {
     for (String name : names) {

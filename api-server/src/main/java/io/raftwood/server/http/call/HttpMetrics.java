@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Counters of the HTTP edge. Labels are bounded: operations and outcomes, never keys. */
+/** The metrics of the HTTP layer. Labels are bounded: operations and outcomes, never keys. */
 public final class HttpMetrics {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -71,7 +71,7 @@ public final class HttpMetrics {
     refusedConnections.initLabelValues("address");
   }
 
-  /** Shows a number that is read at each scrape. */
+  /** Registers a gauge that is read at each scrape. */
   public void gauge(String name, String help, LongSupplier value) {
     GaugeWithCallback.builder()
         .name(name)
@@ -80,7 +80,7 @@ public final class HttpMetrics {
         .register(registry);
   }
 
-  /** Counts an answered request. */
+  /** Counts a completed request. */
   public void responded(String operation, Outcome outcome, long nanos) {
     DataPoints[] ofOperation =
         points.computeIfAbsent(operation, name -> new DataPoints[Outcome.values().length]);
@@ -97,7 +97,7 @@ public final class HttpMetrics {
     found.duration.observe(nanos / NANOS_PER_SECOND);
   }
 
-  /** Counts an answered command of a batch. */
+  /** Counts a completed command of a batch. */
   public void batched(String operation, Outcome outcome) {
     CounterDataPoint[] ofOperation =
         batchPoints.computeIfAbsent(
@@ -111,12 +111,12 @@ public final class HttpMetrics {
     found.inc();
   }
 
-  /** Counts a transaction that was carried out. */
+  /** Counts an executed transaction. */
   public void transaction(String branch) {
     transactions.labelValues(branch).inc();
   }
 
-  /** Counts a connection that was closed because there are too many, in all or of an address. */
+  /** Counts a connection that was closed at the total or the per-address limit. */
   public void connectionRefused(String reason) {
     refusedConnections.labelValues(reason).inc();
   }

@@ -6,15 +6,14 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import java.util.Optional;
 
-/** The header that tells writes apart. Pure functions. */
+/** The {@code Idempotency-Key} header, which makes a write safe to retry. Pure functions. */
 public final class IdempotencyKey {
-  /** Its name. */
   public static final String HEADER = "Idempotency-Key";
 
   private IdempotencyKey() {}
 
   /**
-   * That of {@code call}, if it has one.
+   * The key of {@code call}, if it has one.
    *
    * @throws RequestRefusedException when it is empty or too long
    */

@@ -1,8 +1,8 @@
 package io.raftwood.server.http.call;
 
 /**
- * What keeps a request open for longer than others may take. Told on the request's I/O thread what
- * happens to it.
+ * The listener of a held request, which is exempt from timeouts. Called on the request's I/O
+ * thread.
  */
 public interface LongRequestListener {
   /**
@@ -12,9 +12,9 @@ public interface LongRequestListener {
    */
   void tick(boolean draining);
 
-  /** The client has taken all that was written to the {@link StreamedResponse}. */
+  /** The client has read all that was written to the {@link StreamedResponse}. */
   void taken();
 
-  /** The request is over: answered to its end, or the client has left. Called once. */
+  /** The response is complete, or the client has disconnected. Called once. */
   void over();
 }

@@ -3,9 +3,9 @@ package io.raftwood.server.http.call;
 import java.util.OptionalLong;
 
 /**
- * Whole numbers in a query. Read exactly: decimal digits, a minus sign before them where the number
- * is signed, in range, nothing else. Read leniently, as the original does: blanks, a sign, digits,
- * anything; what is no number or out of range is 0.
+ * Parsers for integers in a query. Exact parsing accepts only decimal digits in range, with a minus
+ * sign if the number is signed. Lenient parsing, as in the original, accepts blanks, a sign, digits
+ * and any suffix, and yields 0 for a non-number or one out of range.
  */
 public final class NumberText {
   private static final long UNSIGNED_32_MAX = 0xffff_ffffL;

@@ -2,7 +2,7 @@ package io.raftwood.server.http.call;
 
 import java.util.Locale;
 
-/** Endpoints that answer every outcome alike; the first column of the outcome table. */
+/** A group of endpoints that map outcomes alike; the first column of the outcome table. */
 public enum OutcomeGroup {
   /** {@code get exist hget hexist sismember}. */
   READ,
@@ -62,7 +62,7 @@ public enum OutcomeGroup {
         || this == BATCH;
   }
 
-  /** Whether requests only read records and trees, so that they can be carried out again. */
+  /** Whether requests only read records and trees, so that they can be retried. */
   public boolean readsOnly() {
     return switch (this) {
       case READ, SCORE, RANK, RANGE, COMPARE, COMPARE_MEMBER, CACHE_READ, PEER, SCAN, TREE_READ ->
@@ -71,13 +71,13 @@ public enum OutcomeGroup {
     };
   }
 
-  /** Who may call the endpoints, but for those that say otherwise. */
+  /** The default access level of the group's endpoints. */
   Access access() {
     if (this == NONE || this == CONSOLE) {
       return Access.FREE;
     }
     if (this == BATCH) {
-      // What its commands need is asked of each of them.
+      // Each command is authorized separately.
       return Access.USER;
     }
     if (this == ADMIN || this == TABLE) {

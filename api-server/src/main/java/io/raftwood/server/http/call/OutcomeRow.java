@@ -3,13 +3,13 @@ package io.raftwood.server.http.call;
 /**
  * One line of the outcome table.
  *
- * @param status 0 = no answer at all: the connection closes
+ * @param status 0 = no response at all: the connection closes
  * @param reason the reason phrase
  * @param body where the body comes from
  * @param version where the {@code Version} header comes from
  * @param error the {@code Error} header with {@code {}} for the detail; empty = no such header
  * @param header one more header, {@code Name: value}; empty = none
- * @param close whether the connection closes after the answer
+ * @param close whether the connection closes after the response
  */
 public record OutcomeRow(
     int status,
@@ -19,15 +19,15 @@ public record OutcomeRow(
     String error,
     String header,
     boolean close) {
-  /** Where an answer's body comes from. */
+  /** Where a response's body comes from. */
   public enum Body {
     /** What the endpoint says, {@code text/plain} unless it says otherwise. */
     OWN,
     /** Two values, one behind the other, and the header {@code Val-Offset}: where the second is. */
     PAIR,
-    /** The trees' envelope of a failure, made of outcome and detail. */
+    /** The DT failure envelope, made of outcome and detail. */
     FAIL,
-    /** {@code text/plain} without a byte. */
+    /** An empty {@code text/plain} body. */
     EMPTY,
     /** The original's HTML page for the status. */
     HTML
@@ -35,7 +35,7 @@ public record OutcomeRow(
 
   /** Where the {@code Version} header comes from. */
   public enum Version {
-    /** There is none. */
+    /** No version header. */
     NONE,
     /** {@code Version: 0}. */
     ZERO,
@@ -43,13 +43,13 @@ public record OutcomeRow(
     VALUE,
     /** {@link #VALUE}, and before it {@code Sync} and {@code Sync-All} while nodes lag behind. */
     SYNCED,
-    /** Of two copies: {@link #VALUE} if it is the same, else {@code Version1}, {@code Version2}. */
+    /** For two replicas: {@link #VALUE} if they agree, else {@code Version1}, {@code Version2}. */
     BOTH,
-    /** There is none, but {@code Fail} while a node's copy is not up to date. */
+    /** No version header, but {@code Fail} while a node's replica lags. */
     FAILED
   }
 
-  /** Whether the connection closes without an answer. */
+  /** Whether the connection closes without a response. */
   public boolean aborts() {
     return status == 0;
   }

@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The only authority on statuses: what goes on the wire for each outcome of each endpoint, in both
- * modes. Read from the resource {@code outcomes.tsv}. Immutable, thread-safe.
+ * The outcome table, the only source of statuses: the response for each outcome of each endpoint,
+ * in both modes. Read from the resource {@code outcomes.tsv}. Immutable, thread-safe.
  */
 public final class OutcomeTable {
   private static final String RESOURCE = "outcomes.tsv";

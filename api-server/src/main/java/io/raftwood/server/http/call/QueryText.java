@@ -12,7 +12,7 @@ public final class QueryText {
 
   private QueryText() {}
 
-  /** Only what would be read as something else is percent-encoded. */
+  /** Percent-encodes only the bytes that would otherwise be misread. */
   public static RawQuery of(List<Parameter> parameters) {
     StringBuilder text = new StringBuilder();
     for (Parameter parameter : parameters) {

@@ -74,7 +74,7 @@ public final class RawQuery {
 
   /** Whether there are at most {@code parametersMax} parameters. */
   public boolean isWithin(int parametersMax) {
-    // Most queries are too short to be looked at: each parameter takes its name and a separator.
+    // Most queries are too short to need counting: each parameter takes a name and a separator.
     int count = 0;
     for (int at = 0; text.length() >= 2 * parametersMax && at < text.length(); at = next(at)) {
       count += text.charAt(at) == '&' ? 0 : 1;
@@ -82,7 +82,6 @@ public final class RawQuery {
     return count <= parametersMax;
   }
 
-  /** The raw text. */
   @Override
   public String toString() {
     return text;

@@ -7,19 +7,17 @@ import io.raftwood.server.client.Outcome;
 import java.util.List;
 
 /**
- * What an endpoint wants to say; the outcome table decides how much of it is said, and how.
+ * A handler's result; the outcome table decides which parts reach the response, and how.
  *
  * @param outcome how the request ended
  * @param detail what the outcome is about; may be empty
  * @param version of the record; used where the table says {@code value}
  * @param keys the {@code Keys} header: number of elements of a listing; negative = none
- * @param freshness of what was read
- * @param ttl seconds that the record has left; 0 = nothing is said about it
+ * @param ttl seconds that the record has left; 0 = not reported
  * @param copies of the record; used where the table says {@code synced}, {@code both} or {@code
  *     pair}
  * @param body used where the table says {@code own} or {@code pair}
- * @param contentType of the body
- * @param more pieces that follow the body: a heap may have no room for all of them in one array
+ * @param more pieces that follow the body: the heap may have no space for one array of them all
  */
 public record Reply(
     Outcome outcome,
@@ -32,31 +30,31 @@ public record Reply(
     Bytes body,
     String contentType,
     List<Bytes> more) {
-  /** The content type of hustdb's answers. */
+  /** The content type of hustdb's responses. */
   public static final String TEXT = "text/plain";
 
   private static final long MILLIS = 1000;
 
   /**
-   * How old an answer may be.
+   * The freshness of a read.
    *
    * @param appliedIndex the {@code Raft-Applied} header; negative = none
-   * @param stale whether {@code Stale: true} is said
+   * @param stale whether {@code Stale: true} is sent
    */
   public record Freshness(long appliedIndex, boolean stale) {
-    /** Nothing is said about it. */
+    /** No freshness headers. */
     static final Freshness UNSAID = new Freshness(-1, false);
   }
 
   /**
-   * What is said about a record's copies.
+   * The state of a record's replicas.
    *
    * @param lagging HTTP addresses of the nodes whose copies are not up to date
    * @param version2 the version of the second of two copies
    * @param offset where the second of two values begins in the body
    */
   public record Copies(List<String> lagging, long version2, int offset) {
-    /** Nothing is said about them. */
+    /** No replica headers. */
     static final Copies UNSAID = new Copies(List.of(), 0, 0);
   }
 
@@ -115,19 +113,19 @@ public record Reply(
         Outcome.OK, "", 0, keys, Freshness.UNSAID, 0, Copies.UNSAID, json, TEXT, List.of());
   }
 
-  /** This with another body. */
+  /** A copy with another body. */
   public Reply with(Bytes value) {
     return new Reply(
         outcome, detail, version, keys, freshness, ttl, copies, value, contentType, more);
   }
 
-  /** This with how fresh {@code found} is, where it may be older than what was written. */
+  /** A copy with the freshness of {@code found}, if the read was local or stale. */
   public Reply freshAs(Replicated<?> found, ReadConsistency asked) {
     boolean said = asked == ReadConsistency.LOCAL || found.stale();
     return said ? read(found.appliedIndex(), found.stale()) : this;
   }
 
-  /** This with how fresh the answer is. */
+  /** A copy with the freshness headers. */
   public Reply read(long index, boolean isStale) {
     Freshness said = new Freshness(index, isStale);
     return new Reply(outcome, detail, version, keys, said, ttl, copies, body, contentType, more);
@@ -141,14 +139,14 @@ public record Reply(
     return new Reply(outcome, "", version1, -1, Freshness.UNSAID, 0, both, values, TEXT, List.of());
   }
 
-  /** This with the time that the record has left. */
+  /** A copy with the record's remaining time to live. */
   public Reply expiring(long millisLeft) {
     long seconds = (millisLeft + MILLIS - 1) / MILLIS;
     return new Reply(
         outcome, detail, version, keys, freshness, seconds, copies, body, contentType, more);
   }
 
-  /** This with the nodes whose copies are not up to date. */
+  /** A copy that names the nodes whose replicas lag. */
   public Reply lagging(List<String> nodes) {
     if (nodes.isEmpty()) {
       return this;

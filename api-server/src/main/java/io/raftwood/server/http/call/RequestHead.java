@@ -12,7 +12,7 @@ import io.undertow.util.Methods;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the head of a request alone decides. */
+/** Checks that need only the head of a request. */
 public final class RequestHead {
   private static final HttpString TRACE = Methods.TRACE;
   private static final Set<String> ORIGINALS_METHODS =
@@ -38,7 +38,7 @@ public final class RequestHead {
 
   private RequestHead() {}
 
-  /** What the exchange's connection reads from. */
+  /** The conduit that the exchange's connection reads from. */
   public static RequestConduit conduit(HttpServerExchange exchange) {
     AbstractServerConnection connection = (AbstractServerConnection) exchange.getConnection();
     return (RequestConduit) connection.getOriginalSourceConduit();
@@ -72,9 +72,7 @@ public final class RequestHead {
     }
   }
 
-  /**
-   * Whether the client wants the connection closed; Undertow finds the word only if it is alone.
-   */
+  /** Whether the client asks to close the connection; Undertow misses {@code close} in a list. */
   public static boolean closes(HttpServerExchange exchange) {
     HeaderValues options = exchange.getRequestHeaders().get(Headers.CONNECTION);
     if (options == null || options.size() == 1 && options.getFirst().equalsIgnoreCase(KEEP)) {

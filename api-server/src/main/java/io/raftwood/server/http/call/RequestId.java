@@ -5,11 +5,11 @@ import io.undertow.util.HeaderMap;
 import io.undertow.util.HttpString;
 
 /**
- * The name of one request in its answer, in the log and in the slow log: what the client gave it,
- * else one that is made when it is first asked for. For one thread at a time.
+ * The ID of a request in its response, the log and the slow log: the client's, or else one
+ * generated on first use. For one thread at a time.
  */
 public final class RequestId {
-  /** Of requests and answers. */
+  /** The header that carries the ID, in requests and responses. */
   public static final HttpString HEADER = HttpString.tryFromString("X-Request-Id");
 
   private static final String FORM = "[A-Za-z0-9._:-]{1,64}";
@@ -21,18 +21,17 @@ public final class RequestId {
     this.given = given;
   }
 
-  /** Of a request with {@code headers}; an id in another form than ours counts as none. */
+  /** The ID of a request with {@code headers}; a malformed one counts as absent. */
   public static RequestId of(HeaderMap headers) {
     String value = headers.getFirst(HEADER);
     return new RequestId(value != null && value.matches(FORM) ? value : "");
   }
 
-  /** Whether the client gave it. */
+  /** Whether the client supplied the ID. */
   public boolean isGiven() {
     return !given.isEmpty();
   }
 
-  /** The id. */
   public String text() {
     if (isGiven()) {
       return given;

@@ -133,12 +133,12 @@ public final class RequestParameters {
     return raw(query, "consistency").map(RequestParameters::consistencyOf);
   }
 
-  /** How a plain read is done: as {@code consistency} says, else by lease, stale if need be. */
+  /** The options of a plain read: as {@code consistency} says, else by lease, stale if need be. */
   public RequestOptions readOptions(ApiExchange call) {
     return readOptions(call, consistency(call.query()), dialect.staleFallback(), call.executor());
   }
 
-  /** The same for a read that {@code executor} goes on with; {@code asked} is its consistency. */
+  /** The options of a read with consistency {@code asked} that continues on {@code executor}. */
   public static RequestOptions readOptions(
       ApiExchange call, Optional<ReadConsistency> asked, boolean staleFallback, Executor executor) {
     return new RequestOptions(
@@ -150,7 +150,7 @@ public final class RequestParameters {
         call.bundle());
   }
 
-  /** How a write is done: under the {@code Idempotency-Key}, if there is one. */
+  /** The options of a write, with its {@code Idempotency-Key} if there is one. */
   public RequestOptions writeOptions(ApiExchange call) {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     if (idempotencyKey.isEmpty()) {
@@ -166,8 +166,8 @@ public final class RequestParameters {
   }
 
   /**
-   * For a write that lacks {@code guard}. Strict mode ignores unknown parameters as the original
-   * does, but that has no batches.
+   * Rejects a misspelling of {@code guard} in a write that lacks it. Strict mode ignores unknown
+   * parameters as the original does, except in batches, which the original does not have.
    */
   public void refuseMisspelled(ApiExchange call, Guard guard) {
     if (!dialect.strict() || call.bundle().isPresent()) {
@@ -176,8 +176,8 @@ public final class RequestParameters {
   }
 
   /**
-   * The original's front end gives up on a parameter that is not there, and lets one that is empty
-   * pass; then its node refuses.
+   * The original's front end rejects an absent parameter, but passes an empty one on to its storage
+   * node, which rejects it differently.
    */
   private RequestRefusedException missing(RawQuery query, String name) {
     boolean passes = dialect.strict() && query.first(name).isPresent();

@@ -9,11 +9,11 @@ import java.util.function.Consumer;
  *
  * @param path exact
  * @param operation its name in metrics
- * @param family how its outcomes look
+ * @param family its group in the outcome table
  * @param takesBody whether the body is kept for the handler; otherwise it is read and dropped
  * @param method the only method allowed besides {@code HEAD} for {@code GET}; empty = any
- * @param handler answers; must not block
- * @param access who may call it
+ * @param handler responds; must not block
+ * @param access the access level that it requires
  */
 public record Route(
     String path,
@@ -24,12 +24,12 @@ public record Route(
     Consumer<ApiExchange> handler,
     Access access) {
   /**
-   * What a page of a backup has beside the longest value: the longest field, the name of its hash,
+   * The size of a backup page beyond its largest value: the largest field, the name of its hash,
    * and the items before it.
    */
   private static final int PAGE_BYTES = 3 << 20;
 
-  /** An endpoint for whom its family is for. */
+  /** An endpoint with its family's default access level. */
   public Route(
       String path,
       String operation,
@@ -40,7 +40,7 @@ public record Route(
     this(path, operation, family, takesBody, method, handler, family.access());
   }
 
-  /** This for others. */
+  /** A copy with another access level. */
   public Route with(Access other) {
     return new Route(path, operation, family, takesBody, method, handler, other);
   }
@@ -61,35 +61,35 @@ public record Route(
     return new Route("/" + path, path, family, false, method, handler);
   }
 
-  /** A route that is none: answers with {@code outcome}. */
+  /** A placeholder route that responds with {@code outcome}. */
   public static Route none(Outcome outcome) {
     return new Route(
         "", "none", OutcomeGroup.NONE, false, "", call -> call.respond(Reply.of(outcome)));
   }
 
-  /** This with a handler that answers {@code reply}, whatever the body. */
+  /** A copy that responds with {@code reply} and drops the body. */
   public Route refusing(Reply reply) {
     return new Route(path, operation, family, false, "", call -> call.respond(reply), access);
   }
 
-  /** Longest body. */
+  /** The size limit of the body. */
   public int bodyBytesMax(HttpLimits limits) {
     return limits.bodyBytesMax() + (family == OutcomeGroup.ADMIN ? PAGE_BYTES : 0);
   }
 
-  /** Whether {@code candidate} is let through. */
+  /** Whether the HTTP method {@code candidate} is allowed. */
   public boolean allows(String candidate) {
     return method.isEmpty()
         || method.equals(candidate)
         || method.equals("GET") && candidate.equals("HEAD");
   }
 
-  /** This with a handler that refuses the method. */
+  /** A copy that rejects the request's method. */
   public Route refused() {
     return refusing(Reply.of(Outcome.METHOD_NOT_ALLOWED, method));
   }
 
-  /** The outcome when the store has not answered in time. */
+  /** The outcome when the store times out. */
   public Outcome takenTooLong() {
     return family.writes() ? Outcome.OUTCOME_UNKNOWN : Outcome.NO_QUORUM;
   }

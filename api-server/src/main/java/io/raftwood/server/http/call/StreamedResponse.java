@@ -2,20 +2,20 @@ package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
 
-/** An answer that is written while it comes to be. Confined to the request's I/O thread. */
+/** A response that is written as it is produced. Confined to the request's I/O thread. */
 public interface StreamedResponse {
-  /** Whether the client has taken all that was written; what is not wanted yet is not kept here. */
+  /** Whether the client has read all that was written; further pieces are not queued here. */
   boolean isReady();
 
   /** Writes the next piece; only when {@link #isReady}. */
   void write(Bytes piece);
 
-  /** Ends the answer once all is taken. */
+  /** Ends the response once everything has been sent. */
   void end();
 
-  /** For how many nanoseconds the client has taken nothing of what waits for it. */
+  /** For how many nanoseconds the client has read none of the pending bytes. */
   long stalledNanos();
 
-  /** Breaks the connection off; the client sees that the answer is not whole. */
+  /** Aborts the connection; the client sees that the response is incomplete. */
   void abort();
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The answers of {@code /dt/...}: {@code {"status":...,"code":...,"data":...}} and what a call adds
- * behind; the only place that knows codes (docs/api/dt.md, "Responses"). Compact JSON, fields in
- * this order.
+ * The response envelope of {@code /dt/...}: {@code {"status":...,"code":...,"data":...}} and a
+ * call's extra fields; the only place that knows codes (docs/api/dt.md, "Responses"). Compact JSON,
+ * fields in this order.
  */
 public final class TreeEnvelope {
   /** The content type of every envelope. */
@@ -62,7 +62,7 @@ public final class TreeEnvelope {
     return new TreeEnvelope("success", 0, data);
   }
 
-  /** What is said of an outcome that is no success. */
+  /** The envelope of a failed outcome. */
   public static Bytes failure(Outcome outcome, String detail) {
     return new TreeEnvelope("fail", CODES.getOrDefault(outcome, UNEXPECTED), text(outcome, detail))
         .json();

@@ -1,7 +1,7 @@
 /**
- * A request and its answer as the endpoints see them: {@link
+ * The handlers' view of a request and its response: {@link
  * io.raftwood.server.http.call.ApiExchange}, {@link io.raftwood.server.http.call.Route} and {@link
- * io.raftwood.server.http.call.Reply}, what parameters look like, and how outcomes become statuses
+ * io.raftwood.server.http.call.Reply}, parameter parsing, and the mapping of outcomes to statuses
  * and headers ({@code outcomes.tsv}).
  */
 package io.raftwood.server.http.call;

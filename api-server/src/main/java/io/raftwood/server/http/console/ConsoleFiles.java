@@ -13,13 +13,13 @@ import java.util.List;
 
 /**
  * {@code console}, the files of its page, and {@code openapi.json}. They hold no data: the page
- * asks the API for that, with the password of whoever reads it. Runs on I/O threads.
+ * asks the API for that, with its user's password. Runs on I/O threads.
  */
 public final class ConsoleFiles {
   private static final String PAGE = "index.html";
   private static final String DESCRIPTION = "openapi.json";
 
-  /** What the page loads. */
+  /** The files that the page loads. */
   private static final List<String> PARTS =
       List.of(
           "console.css",
@@ -48,7 +48,6 @@ public final class ConsoleFiles {
           "trees.js",
           "types.js");
 
-  /** The endpoints. */
   public List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     routes.add(file("console", PAGE));

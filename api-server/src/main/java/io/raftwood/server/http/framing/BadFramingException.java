@@ -1,12 +1,12 @@
 package io.raftwood.server.http.framing;
 
-/** A request whose beginning or end is in doubt, or that is longer than it may be. */
+/** A request whose framing is malformed or ambiguous, or whose head is too large. */
 public final class BadFramingException extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** What is wrong. */
+  /** The kind of error. */
   public enum Kind {
-    /** Not as HTTP wants it; the detail names the part. */
+    /** Invalid HTTP; the detail names the part. */
     MALFORMED,
     /** The target alone is over the limit of the head. */
     TARGET_TOO_LONG,
@@ -28,12 +28,11 @@ public final class BadFramingException extends Exception {
     this.detail = detail;
   }
 
-  /** The request is not as HTTP wants it, because of {@code part}. */
+  /** The request is invalid HTTP because of {@code part}. */
   static BadFramingException malformed(String part) {
     return new BadFramingException(Kind.MALFORMED, part);
   }
 
-  /** What is wrong. */
   public Kind kind() {
     return kind;
   }

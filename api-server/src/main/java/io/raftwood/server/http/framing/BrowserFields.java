@@ -10,7 +10,7 @@ final class BrowserFields {
   private boolean fetched;
   private boolean speaks;
 
-  /** Another head comes. */
+  /** Resets the fields for the next head. */
   void forget() {
     site = "";
     origin = "";
@@ -18,7 +18,7 @@ final class BrowserFields {
     speaks = false;
   }
 
-  /** Takes the header that begins at {@code from}, if it is one of those. */
+  /** Records the header that begins at {@code from}, if it is a browser's. */
   void take(ByteBuffer bytes, int from, int colon, int valueEnd) {
     switch (colon - from) {
       case 6:
@@ -41,8 +41,8 @@ final class BrowserFields {
   }
 
   /**
-   * What the browser says that sent the request to {@code host}; empty if it was a program. Every
-   * browser sends {@code Accept-Language}. So do a few programs; those of Node.js have {@code
+   * The metadata of a browser's request to {@code host}; empty if a program sent it. Every browser
+   * sends {@code Accept-Language}. So do a few programs; those of Node.js have {@code
    * Sec-Fetch-Mode} beside it, and no {@code Sec-Fetch-Site}.
    */
   Optional<FetchMetadata> marks(String host) {

@@ -3,7 +3,7 @@ package io.raftwood.server.http.framing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The classes of bytes that HTTP knows. */
+/** The character classes of HTTP. */
 final class Characters {
   private static final String TOKEN_MARKS = "!#$%&'*+-.^_`|~";
   private static final boolean[] OF_TOKEN = new boolean[256];
@@ -16,17 +16,17 @@ final class Characters {
 
   private Characters() {}
 
-  /** Of a method or a header's name. */
+  /** Whether {@code next} may occur in a method or a header name. */
   static boolean isOfToken(byte next) {
     return OF_TOKEN[next & 0xff];
   }
 
-  /** Of a target: all that is visible, and what browsers and scripts send unescaped. */
+  /** Allows all visible ASCII, and the high bytes that browsers and scripts send unescaped. */
   static boolean isOfTarget(byte next) {
     return next < 0 || next > ' ' && next != 0x7f;
   }
 
-  /** Of a header's value. */
+  /** Whether {@code next} may occur in a header value. */
   static boolean isText(byte next) {
     return isOfTarget(next) || next == ' ' || next == '\t';
   }

@@ -3,8 +3,8 @@ package io.raftwood.server.http.framing;
 import java.nio.ByteBuffer;
 
 /**
- * Follows a chunked body to its end. Undertow's reader passes over whatever stands behind a chunk
- * that is longer than its size, and takes a size that it cannot read for the last one.
+ * A validator that follows a chunked body to its end. Undertow's reader skips whatever exceeds a
+ * chunk's declared size, and takes an unreadable size for the last chunk.
  */
 final class ChunkScanner {
   /** Bytes of sizes, extensions and trailers that may come in a row; Undertow keeps trailers. */
@@ -34,24 +34,22 @@ final class ChunkScanner {
   private long left;
   private int beside;
 
-  /** A new body comes. */
+  /** Resets the scanner for the next body. */
   void begin() {
     state = State.SIZE_BEGIN;
     left = 0;
     beside = 0;
   }
 
-  /** Whether the body is whole. */
   boolean isWhole() {
     return state == State.WHOLE;
   }
 
-  /** Whether the body is not as it must be. */
   boolean isDamaged() {
     return state == State.DAMAGED;
   }
 
-  /** Goes on; returns behind the last byte that belongs to the body and is as it must be. */
+  /** Continues the scan; returns the index after the last valid byte of the body. */
   int scan(ByteBuffer bytes, int from, int to) {
     int at = from;
     while (at < to && state != State.WHOLE) {

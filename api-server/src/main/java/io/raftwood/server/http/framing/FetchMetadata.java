@@ -1,8 +1,8 @@
 package io.raftwood.server.http.framing;
 
 /**
- * What a browser says of a request by itself: a page's scripts can neither leave it out nor choose
- * it. To plain HTTP beyond {@code localhost} and loopback addresses browsers send no {@code
+ * The headers that a browser adds to a request: a page's scripts can neither omit nor set them. To
+ * plain HTTP beyond {@code localhost} and loopback addresses browsers send no {@code
  * Sec-Fetch-Site}, and without it no {@code Origin} with most reads: then both are empty here.
  *
  * @param host the value of {@code Host}

@@ -4,9 +4,9 @@ import io.raftwood.server.http.framing.BadFramingException.Kind;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** The headers that say where a request ends and whom it is for, and those that Undertow alters. */
+/** The headers that determine a request's framing and host, and those that Undertow alters. */
 final class HeadFields {
-  /** So many digits are a number of 64 bits in any case. */
+  /** Any number with this many digits fits in a {@code long}. */
   private static final int LENGTH_DIGITS_MAX = 18;
 
   private int hostBegin;
@@ -18,7 +18,7 @@ final class HeadFields {
   private String host = "";
   private final BrowserFields browser = new BrowserFields();
 
-  /** Another head comes. */
+  /** Resets the fields for the next head. */
   void forget() {
     hostBegin = 0;
     hostEnd = 0;
@@ -30,7 +30,7 @@ final class HeadFields {
     browser.forget();
   }
 
-  /** Takes the header that begins at {@code from}, if it is one of those. */
+  /** Records the header that begins at {@code from}, if it is one that this class tracks. */
   void take(ByteBuffer bytes, int from, int colon, int valueEnd) throws BadFramingException {
     browser.take(bytes, from, colon, valueEnd);
     switch (colon - from) {
@@ -65,7 +65,7 @@ final class HeadFields {
   /** Whether the header at {@code from} is called {@code name}, which has as many letters. */
   static boolean is(String name, ByteBuffer bytes, int from) {
     for (int i = 0; i < name.length(); i++) {
-      // In ASCII a capital letter becomes a small one by this, and a hyphen stays.
+      // Setting this bit lowercases an ASCII letter and leaves a hyphen unchanged.
       if ((bytes.get(from + i) | 0x20) != name.charAt(i)) {
         return false;
       }
@@ -73,7 +73,7 @@ final class HeadFields {
     return true;
   }
 
-  /** A value that goes on in the next line has blanks there. */
+  /** A header's trimmed value; the line breaks of a folded one become spaces. */
   static String value(ByteBuffer bytes, int colon, int valueEnd) {
     return Characters.text(bytes, colon + 1, valueEnd).replace("\r\n", "  ").trim();
   }
@@ -114,7 +114,7 @@ final class HeadFields {
   }
 
   /**
-   * Checks them together.
+   * Checks the headers against each other.
    *
    * @param older whether the request is of HTTP/1.0, which knows neither chunks nor hosts
    * @param puts whether the method is {@code PUT}
@@ -130,7 +130,7 @@ final class HeadFields {
       throw BadFramingException.malformed("Transfer-Encoding");
     }
     if (part && puts) {
-      // It would be stored as the whole.
+      // The partial body would be stored as the whole value.
       throw BadFramingException.malformed("Content-Range");
     }
   }
@@ -142,12 +142,12 @@ final class HeadFields {
     }
   }
 
-  /** What {@code Idempotency-Key} says, every blank within it included. */
+  /** The value of {@code Idempotency-Key}, with inner whitespace preserved. */
   Optional<String> idempotencyKey() {
     return idempotencyKey;
   }
 
-  /** What a browser says of the request; empty if a program sent it. */
+  /** The browser's metadata; empty if a program sent the request. */
   Optional<FetchMetadata> browser() {
     return browser.marks(host);
   }

@@ -4,8 +4,8 @@ import io.raftwood.server.http.framing.BadFramingException.Kind;
 import java.nio.ByteBuffer;
 
 /**
- * Reads the head of a request where it lies: checks all of it, and keeps what Undertow would alter
- * or misread. Scanning changes no byte, so a head that is not whole yet can be scanned again.
+ * A scanner that validates a request's head in place, and keeps what Undertow would alter or
+ * misread. Scanning changes no byte, so an incomplete head can be scanned again.
  */
 final class HeadScanner {
   private static final int NOT_WHOLE = -1;
@@ -156,7 +156,7 @@ final class HeadScanner {
     return valueEnd + 2;
   }
 
-  /** A line that begins with a blank goes on with the one before it. */
+  /** Finds the end of a header value; a line that begins with whitespace continues it. */
   private static int valueEnd(ByteBuffer bytes, int from, int colon, int to)
       throws BadFramingException {
     int at = colon + 1;
@@ -229,9 +229,9 @@ final class HeadScanner {
   }
 
   /**
-   * Leaves a slash of the target and nothing of the host: both were read here, and Undertow takes a
-   * tenth of a get's time for them, and refuses some that are right. Of the last head that was
-   * whole, once.
+   * Replaces the target with a slash and blanks the host: both were parsed here, and Undertow would
+   * spend a tenth of a get's time on them and reject some valid ones. Call once, for the last
+   * complete head.
    *
    * @return where the head begins now
    */
@@ -246,7 +246,7 @@ final class HeadScanner {
     return now;
   }
 
-  /** Behind the last byte of the head. */
+  /** The index after the last byte of the head. */
   int end() {
     return end;
   }

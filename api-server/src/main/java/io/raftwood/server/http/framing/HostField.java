@@ -30,7 +30,7 @@ final class HostField {
         || NAME_MARKS.indexOf(next) >= 0;
   }
 
-  /** Of IPv6, or of a version to come. */
+  /** Accepts an IPv6 or IPvFuture literal. */
   private static boolean isAddress(String text, int end) {
     boolean valid = end > 1;
     for (int at = 1; at < end; at++) {

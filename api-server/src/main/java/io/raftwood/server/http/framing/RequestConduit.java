@@ -12,25 +12,25 @@ import org.xnio.conduits.StreamSourceConduit;
  * Undertow
  *
  * <ul>
- *   <li>holds an answer back while more bytes than the request's are there;
+ *   <li>holds a response back while more bytes than the request's are there;
  *   <li>counts a {@code Content-Length} beyond 64 bits modulo 2^64, and takes the body for
  *       requests;
  *   <li>takes a damaged chunked body for a shorter one;
  *   <li>merges blanks within a header;
  *   <li>refuses an empty line before a request, a {@code Host} with an empty port, and a broken
- *       percent-encoding, which in hustdb's {@code val} is none;
- *   <li>says nothing of why it refuses.
+ *       percent-encoding, which is valid in hustdb's {@code val};
+ *   <li>gives no reason for a rejection.
  * </ul>
  *
- * <p>A head that must be refused is replaced by one that Undertow takes, and {@link #refusal}
- * tells. Whole requests that come alone, as nearly all do, are checked in the buffer that they were
- * read into. Confined to the connection's I/O thread.
+ * <p>A head that must be refused is replaced by one that Undertow accepts, and {@link #refusal} has
+ * the reason. Whole requests that come alone, as nearly all do, are checked in the buffer that they
+ * were read into. Confined to the connection's I/O thread.
  */
 public final class RequestConduit extends AbstractStreamSourceConduit<StreamSourceConduit> {
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
   private static final int GROWTH = 1024;
 
-  /** Reads in a row of what is dropped; others want to be served, too. */
+  /** Limits consecutive reads of discarded input, so that other connections get their turn. */
   private static final int DROPS_MAX = 16;
 
   private static final int DROPPED_BYTES = 16_384;
@@ -38,7 +38,7 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
   private enum Stage {
     HEAD,
     BODY,
-    /** Nothing that comes is read as a request any more. */
+    /** No further input is parsed as a request. */
     OVER
   }
 
@@ -51,19 +51,19 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
 
   private Optional<BadFramingException> refusal = Optional.empty();
 
-  /** What came and was not taken yet. */
+  /** Bytes that were received but not passed to Undertow yet. */
   private ByteBuffer held = NOTHING;
 
-  /** Up to here {@link #held} was checked and may be taken. */
+  /** The index up to which {@link #held} was validated and may be passed on. */
   private int cleared;
 
-  /** Whether all that is held is the beginning of a head. */
+  /** Whether {@link #held} has only an incomplete head. */
   private boolean waits;
 
-  /** Whether the first byte of the head was taken already. */
+  /** Whether Undertow already has the first byte of the head. */
   private boolean begun;
 
-  /** Whether the next read brings nothing, although the client may have left. */
+  /** Whether the next read returns 0, even if the client has disconnected. */
   private boolean pauses;
 
   /** Reads from {@code next}; heads have at most so many bytes and headers. */
@@ -87,7 +87,7 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return head.known().idempotencyKey();
   }
 
-  /** What a browser says of the present request; empty if a program sent it. */
+  /** The browser's metadata for the present request; empty if a program sent it. */
   public Optional<FetchMetadata> browser() {
     return head.known().browser();
   }
@@ -97,12 +97,12 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return chunks.isDamaged();
   }
 
-  /** Whether what follows the present request has begun to come. */
+  /** Whether bytes of a pipelined request have arrived. */
   public boolean hasNext() {
     return held.hasRemaining();
   }
 
-  /** The present request is answered; another one may come if {@code persistent}. */
+  /** Ends the present request; another one may follow if {@code persistent}. */
   public void expectRequest(boolean persistent) {
     stage = persistent && stage != Stage.OVER ? Stage.HEAD : Stage.OVER;
     waits = false;
@@ -244,7 +244,7 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return count;
   }
 
-  /** Undertow's limit for the time that a head takes begins when it gets the first byte. */
+  /** Passes on the first byte of an incomplete head, which starts Undertow's head timeout. */
   private int begin(ByteBuffer buffer) {
     waits = true;
     // Not where the scan found the head to begin: what is held may have moved since.
@@ -259,7 +259,7 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return 1;
   }
 
-  /** Behind the last byte that belongs to the present request. */
+  /** The index after the last byte that belongs to the present request. */
   private int bodyEnd(ByteBuffer bytes, int from, int to) {
     if (head.known().isChunked()) {
       int end = chunks.scan(bytes, from, to);
@@ -280,10 +280,10 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return count;
   }
 
-  /** Reads on, so that the client sees the answer: a close with bytes unread would take it away. */
+  /** Discards input, as closing with unread bytes could make the client lose the response. */
   private int drop() throws IOException {
     if (pauses) {
-      // Who reads the body is to see the damage; at the end of the stream Undertow just closes.
+      // Let the body's reader see the damage; at the end of the stream Undertow just closes.
       pauses = false;
       return 0;
     }

@@ -1,6 +1,6 @@
 /**
- * What stands between a client's bytes and Undertow, so that a request is what the client sent or
- * is refused. It covers what Undertow 2.4.4 does otherwise: {@link
- * io.raftwood.server.http.framing.RequestConduit} says what.
+ * HTTP framing checks in front of Undertow, so that a request is either exactly what the client
+ * sent or is rejected. {@link io.raftwood.server.http.framing.RequestConduit} lists the behaviour
+ * of Undertow 2.4.4 that makes them necessary.
  */
 package io.raftwood.server.http.framing;

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import java.util.Base64;
 
-/** Writes base64 slice by slice: a long value would else be in memory once more. For one answer. */
+/** A base64 encoder that works in slices, to avoid a copy of a large value. For one response. */
 final class Base64Text {
   /** A multiple of the three bytes that base64 takes together. */
   private static final int SLICE_BYTES = 3 << 14;

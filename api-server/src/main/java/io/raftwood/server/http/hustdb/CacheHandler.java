@@ -14,12 +14,10 @@ import java.util.function.Consumer;
 public final class CacheHandler {
   private final CacheRequests requests;
 
-  /** Serves by {@code requests}. */
   public CacheHandler(CacheRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         read("exist", call -> new CacheQuery.Exist(key(call))),

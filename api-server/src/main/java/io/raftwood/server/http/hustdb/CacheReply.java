@@ -5,7 +5,7 @@ import io.raftwood.cache.CacheResult;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 
-/** What the endpoints of the cache say to each result of the store. Stateless. */
+/** Maps the cache's results to responses. Stateless. */
 final class CacheReply implements CacheResult.Handler<Reply> {
   @Override
   public Reply done(CacheResult.Done result) {

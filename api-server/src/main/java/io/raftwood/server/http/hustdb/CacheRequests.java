@@ -18,9 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The parts of a request to the cache, and how a query or command reaches it and its result the
- * client. Numbers are read strictly in both modes. Runs on I/O threads. Methods that read a request
- * throw {@link RequestRefusedException}.
+ * Parameter parsing and execution for the cache endpoints. Numbers are read strictly in both modes.
+ * Runs on I/O threads. Methods that read a request throw {@link RequestRefusedException}.
  */
 public final class CacheRequests {
   private static final CacheResult.Handler<Reply> REPLIES = new CacheReply();
@@ -46,7 +45,7 @@ public final class CacheRequests {
     return PercentCode.raw(text(call, "tb"));
   }
 
-  /** {@code tb} of a read: strict mode takes no other characters than elsewhere. */
+  /** {@code tb} of a read: strict mode allows only the characters of ordinary table names. */
   Bytes readTable(ApiExchange call) {
     return dialect.strict() ? parameters.table(call.query()) : table(call);
   }
@@ -97,7 +96,7 @@ public final class CacheRequests {
     return number;
   }
 
-  /** An empty parameter is not a missing one here: the original's answers differ. */
+  /** An empty parameter is malformed here, not missing: the original responds differently. */
   private String text(ApiExchange call, String name) {
     Optional<String> text = parameters.raw(call.query(), name);
     if (text.isEmpty() && call.query().first(name).isPresent()) {
@@ -115,7 +114,7 @@ public final class CacheRequests {
     return new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
   }
 
-  /** Asks the cache and answers, as fresh as {@code consistency} says. */
+  /** Queries the cache with the requested {@code consistency}, and responds. */
   void read(ApiExchange call, CacheQuery query) {
     RequestOptions options = parameters.readOptions(call);
     call.respondWhen(
@@ -123,7 +122,7 @@ public final class CacheRequests {
         found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
   }
 
-  /** Has the cache carry out {@code command}, and answers. */
+  /** Executes {@code command} and responds. */
   void write(ApiExchange call, CacheCommand command) {
     RequestOptions options = parameters.writeOptions(call);
     call.respondWhen(

@@ -4,9 +4,8 @@ import io.raftwood.admin.LaggingVoters;
 import io.raftwood.cache.CacheStore;
 
 /**
- * What the endpoints of the cache are served by.
+ * The dependencies of the cache endpoints.
  *
- * @param store the cache
- * @param lagging whom the header {@code Fail} names
+ * @param lagging finds the node that the {@code Fail} header names
  */
 public record CacheService(CacheStore store, LaggingVoters lagging) {}

@@ -30,7 +30,6 @@ public final class CompareHandler {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any(
@@ -84,7 +83,7 @@ public final class CompareHandler {
     if (!first.get().value().equals(value)) {
       return Reply.pair(Outcome.DIVERGED_VALUES, version1, version2, first.get().value(), value);
     }
-    // Clients cannot see mod-revisions: where nothing else differs, the alarm says it.
+    // Clients cannot see mod-revisions: if nothing else differs, only the alarm reports it.
     return version1 == version2
         ? Reply.value(version1, value)
         : Reply.pair(Outcome.DIVERGED_VERSIONS, version1, version2, Bytes.EMPTY, value);

@@ -9,8 +9,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Cursors as clients carry them: base64 that needs no encoding in a URL. Each is bound to what it
- * was made for.
+ * The text form of scan cursors: URL-safe base64, valid only for one table and selection.
  *
  * @param table whose records are listed; empty = keys
  * @param selection which of them
@@ -19,7 +18,7 @@ record CursorText(Bytes table, Bytes selection) {
   /**
    * Reads a cursor.
    *
-   * @throws RequestRefusedException when it was not made for this
+   * @throws RequestRefusedException when it is malformed or belongs to another listing
    */
   ScanCursor read(String text) {
     try {

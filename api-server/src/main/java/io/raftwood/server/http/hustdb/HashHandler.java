@@ -19,12 +19,10 @@ public final class HashHandler {
 
   private final RecordRequests requests;
 
-  /** Serves by {@code requests}. */
   public HashHandler(RecordRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("hget", OutcomeGroup.READ, this::get),
@@ -63,7 +61,7 @@ public final class HashHandler {
         call, id, new KvCommand.Increment(id, delta, ttl, requests.expectedVersion(call)));
   }
 
-  /** An empty parameter is not a missing one here: the original's answers differ. */
+  /** An empty parameter is malformed here, not missing: the original responds differently. */
   private void refuseIfEmpty(RawQuery query, String name) {
     if (query.first(name).isPresent() && requests.parameters().raw(query, name).isEmpty()) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);

@@ -9,7 +9,7 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
 
-/** hustdb's endpoints that say something about the server itself. Runs on I/O threads. */
+/** hustdb's endpoints for server information. Runs on I/O threads. */
 public final class InfoHandler {
   private static final Reply VERSION =
       Reply.body(Outcome.OK, Bytes.utf8("hustdbha 1.7\n"), Reply.TEXT);
@@ -22,7 +22,6 @@ public final class InfoHandler {
     this.admin = admin;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("version", OutcomeGroup.INFO, call -> call.respond(VERSION)).with(Access.FREE),

@@ -14,12 +14,10 @@ import java.util.List;
 public final class KvHandler {
   private final RecordRequests requests;
 
-  /** Serves by {@code requests}. */
   public KvHandler(RecordRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("get", OutcomeGroup.READ, this::get),

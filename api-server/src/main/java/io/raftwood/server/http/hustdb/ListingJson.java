@@ -19,24 +19,24 @@ final class ListingJson {
 
   private ListingJson() {}
 
-  /** Elements without {@code tb} and {@code ty}: what {@code hkeys smembers zrange*} answer. */
+  /** Elements without {@code tb} and {@code ty}, for {@code hkeys smembers zrange*}. */
   static Bytes ofTable(List<Listed> records) {
     return write("[", records, false, "]");
   }
 
-  /** Elements of table records have {@code tb} and {@code ty}: what {@code keys} answers. */
+  /** The response of {@code keys}: table records have {@code tb} and {@code ty}. */
   static Bytes ofAllKinds(List<Listed> records) {
     return write("[", records, true, "]");
   }
 
-  /** What {@code scan} answers; {@code cursor} is JSON. */
+  /** The response of {@code scan}; {@code cursor} is JSON. */
   static Bytes ofScan(List<Listed> records, String cursor) {
     return write("{\"records\":[", records, false, "],\"cursor\":" + cursor + "}");
   }
 
   private static Bytes write(String start, List<Listed> records, boolean namesTables, String end) {
     List<String> ends = records.stream().map(record -> end(record, namesTables)).toList();
-    // Exact: else the whole page is copied once more at the end.
+    // The size must be exact, or the whole page is copied once more at the end.
     int bytes = start.length() + Math.max(0, records.size() - 1) + end.length();
     for (int at = 0; at < records.size(); at++) {
       bytes += contentLength(records.get(at)) + ends.get(at).length();

@@ -20,7 +20,7 @@ record PageWindow(long offset, int size, SlotRange slots, boolean withValues) {
   /** The original's limit of a listing that is not {@code async}. */
   private static final long OFFSET_MAX_STRICT = 1_000_000;
 
-  /** Reads them; throws {@link RequestRefusedException}. */
+  /** Parses the window; throws {@link RequestRefusedException}. */
   static PageWindow read(RequestParameters parameters, boolean strict, RawQuery query) {
     long offset = parameters.requiredUpTo(KvLimits.OFFSET_MAX, query, "offset");
     long size = parameters.requiredUpTo(KvLimits.PAGE_RECORDS_MAX, query, "size");

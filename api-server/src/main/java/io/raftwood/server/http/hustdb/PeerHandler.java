@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /**
  * hustdb's {@code keys hkeys smembers stat stat_all file_count}: what one node's replicas hold. The
- * requests are read on I/O threads and answered by {@link LongReads}.
+ * requests are read on I/O threads and executed on {@link LongReads}.
  */
 public final class PeerHandler {
   /** What the original calls files are fixed ranges of slots here. */
@@ -50,7 +50,6 @@ public final class PeerHandler {
     this.strict = dialect.strict();
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("keys", OutcomeGroup.PEER, this::keys),
@@ -119,7 +118,7 @@ public final class PeerHandler {
                             .thenApply(tables -> allFigures(totals, tables))));
   }
 
-  /** The number is always the same; but a node that does not answer has no files to be counted. */
+  /** The count is constant, but the request must fail if the node is unreachable. */
   private void fileCount(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
@@ -154,7 +153,7 @@ public final class PeerHandler {
         reads, () -> read.get().thenApply(found -> fresh(toReply.apply(found.value()), found)));
   }
 
-  /** Says how far the replica is; the original has no such header. */
+  /** Adds the replica's applied index, except in strict mode: the original has no such header. */
   private Reply fresh(Reply reply, Replicated<?> found) {
     return strict ? reply : reply.read(found.appliedIndex(), found.stale());
   }

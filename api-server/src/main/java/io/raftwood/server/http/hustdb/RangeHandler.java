@@ -28,9 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * {@code range}: the records of the whole cluster in the order of their names, page by page. Ours,
- * not hustdb's, so parameters are read alike in both modes. Runs on I/O threads, the writing of a
- * page too, which {@link KvLimits#RANGE_BYTES_MAX} bounds; only counting has {@link LongReads}.
+ * {@code range}: the records of the whole cluster in the order of their names, page by page. An
+ * extension of hustdb's API, so parameters are read alike in both modes. Runs on I/O threads, the
+ * writing of a page too, which {@link KvLimits#RANGE_BYTES_MAX} bounds; only counting has {@link
+ * LongReads}.
  */
 public final class RangeHandler {
   private static final String JSON_TYPE = "application/json";
@@ -42,10 +43,10 @@ public final class RangeHandler {
   private final HttpSettings settings;
 
   /**
-   * What is asked for.
+   * The parsed request.
    *
    * @param table empty = keys
-   * @param from where a page or a count goes on; empty = at the beginning
+   * @param from where a page or a count resumes; empty = at the beginning
    */
   private record Asked(
       Bytes table,
@@ -62,7 +63,6 @@ public final class RangeHandler {
     this.settings = settings;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(Route.withBody("range", OutcomeGroup.SCAN, this::range));
   }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers of {@code range}, written straight to bytes. Records have the form of {@link ListingJson}
- * and, if they expire, the seconds that they have left.
+ * Responses of {@code range}, written straight to bytes. Records have the form of {@link
+ * ListingJson} and, if they expire, the seconds that they have left.
  */
 final class RangeJson {
   private static final byte[] START = ascii("{\"records\":[");
@@ -37,7 +37,7 @@ final class RangeJson {
 
   /** A page; {@code cursor} is JSON. */
   static Bytes page(List<Named> records, Optional<Folders> folders, String cursor) {
-    // Exact for records that are no folders: else the whole page is copied once more at the end.
+    // The size is exact without folders; an inexact one costs another copy of the page.
     int bytes = START.length + CURSOR.length + cursor.length() + (records.isEmpty() ? 1 : 0);
     for (Named named : records) {
       bytes += length(named);
@@ -64,7 +64,7 @@ final class RangeJson {
     return Bytes.utf8("{\"count\":" + count + ",\"cursor\":" + cursor + "}");
   }
 
-  /** Of a record with its comma and its closing brace. */
+  /** The size of a record's JSON, with its comma and its closing brace. */
   private static int length(Named named) {
     Ranged record = named.record();
     int bytes = FURTHER.length + Base64Text.length(record.name()) + VERSION.length + 1;

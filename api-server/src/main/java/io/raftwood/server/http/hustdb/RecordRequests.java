@@ -23,9 +23,8 @@ import io.raftwood.server.http.call.RequestParameters;
 import java.util.Optional;
 
 /**
- * What the endpoints of all kinds of records have in common: the parts of a request, and how a
- * query or command reaches the store and its result the client. Runs on I/O threads. Methods that
- * read a request throw {@link RequestRefusedException}.
+ * Parameter parsing and execution for all record endpoints. Runs on I/O threads. Methods that read
+ * a request throw {@link RequestRefusedException}.
  */
 public final class RecordRequests {
   private static final long VERSION_MAX_STRICT = 4_194_303;
@@ -37,7 +36,7 @@ public final class RecordRequests {
   private final SyncStatus sync;
   private final int keyBytesMax;
 
-  /** Requests to {@code store}; {@code sync} knows whose copies lag behind. */
+  /** Requests to {@code store}; {@code sync} knows which replicas lag. */
   public RecordRequests(KvStore store, SyncStatus sync, HttpSettings settings) {
     this.store = store;
     this.sync = sync;
@@ -46,12 +45,10 @@ public final class RecordRequests {
     this.keyBytesMax = settings.limits().keyBytesMax();
   }
 
-  /** How requests are read. */
   HustdbDialect dialect() {
     return dialect;
   }
 
-  /** Reads parameters. */
   RequestParameters parameters() {
     return parameters;
   }
@@ -116,8 +113,8 @@ public final class RecordRequests {
   }
 
   /**
-   * {@code keep-ttl} or {@code expires-in}, else {@code ttl}. That is not read beside the others,
-   * so a client can say in it what a node that ignores them is to do.
+   * {@code keep-ttl} or {@code expires-in}, else {@code ttl}. With either of the first two, {@code
+   * ttl} is ignored, so a client can use it as a fallback for nodes that do not know them.
    */
   Ttl ttl(ApiExchange call) {
     boolean keep = parameters.flag(call.query(), "keep-ttl", false);
@@ -148,7 +145,7 @@ public final class RecordRequests {
     return version;
   }
 
-  /** Asks the store and answers, as fresh as {@code consistency} says. */
+  /** Queries the store with the requested {@code consistency}, and responds. */
   void read(ApiExchange call, KvQuery query) {
     RequestOptions options = parameters.readOptions(call);
     call.respondWhen(
@@ -156,7 +153,7 @@ public final class RecordRequests {
         found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
   }
 
-  /** Has the store carry out {@code command} on {@code id}, and answers. */
+  /** Executes {@code command} on {@code id} and responds. */
   void write(ApiExchange call, RecordId id, KvCommand command) {
     RequestOptions options = parameters.writeOptions(call);
     call.respondWhen(

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 
-/** What the endpoints for records say to each result of the store. Stateless. */
+/** Maps the record store's results to responses. Stateless. */
 final class ResultReply implements KvResult.Handler<Reply> {
   @Override
   public Reply stored(KvResult.Stored result) {

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code scan}: the records of the whole cluster, page by page. Ours, not hustdb's, so parameters
- * are read alike in both modes. Requests are read on I/O threads and answered by {@link LongReads}.
+ * {@code scan}: the records of the whole cluster, page by page. An extension of hustdb's API, so
+ * parameters are read alike in both modes. Requests are read on I/O threads and executed on {@link
+ * LongReads}.
  */
 public final class ScanHandler {
   private static final String JSON_TYPE = "application/json";
@@ -43,7 +44,6 @@ public final class ScanHandler {
     this.keyBytesMax = settings.limits().keyBytesMax();
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(Route.withBody("scan", OutcomeGroup.SCAN, this::scan));
   }
@@ -75,7 +75,7 @@ public final class ScanHandler {
     return new ClusterScan.Request(table, prefix, cursor, (int) limit, withValues);
   }
 
-  /** A cursor is as long as a name, so it may be too long for the request line: then the body. */
+  /** A cursor contains a name and may not fit in the request line, so the body may carry it. */
   private Optional<String> cursorText(ApiExchange call) {
     if (call.body().isEmpty()) {
       return parameters.raw(call.query(), "cursor");

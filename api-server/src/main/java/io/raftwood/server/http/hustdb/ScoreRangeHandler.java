@@ -20,13 +20,11 @@ public final class ScoreRangeHandler {
   private final RecordRequests requests;
   private final RequestParameters parameters;
 
-  /** Serves by {@code requests}. */
   public ScoreRangeHandler(RecordRequests requests) {
     this.requests = requests;
     this.parameters = requests.parameters();
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("zrangebyrank", OutcomeGroup.RANK, this::byRank),

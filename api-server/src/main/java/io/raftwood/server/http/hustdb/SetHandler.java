@@ -15,12 +15,10 @@ import java.util.function.Consumer;
 public final class SetHandler {
   private final RecordRequests requests;
 
-  /** Serves by {@code requests}. */
   public SetHandler(RecordRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         post("sismember", OutcomeGroup.READ, this::isMember),

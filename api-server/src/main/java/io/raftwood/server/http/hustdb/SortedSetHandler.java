@@ -17,12 +17,10 @@ import java.util.List;
 public final class SortedSetHandler {
   private final RecordRequests requests;
 
-  /** Serves by {@code requests}. */
   public SortedSetHandler(RecordRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.withBody("zscore", OutcomeGroup.SCORE, this::score),

@@ -9,20 +9,18 @@ import io.raftwood.server.http.call.Route;
 import java.util.List;
 
 /**
- * hustdb's {@code sync_status sync_alive}: what nodes were owed while they lagged behind, and what
- * of it they got. There is no server apart that could be dead. Runs on I/O threads.
+ * hustdb's {@code sync_status sync_alive}: how many writes lagging nodes missed, and how many they
+ * have caught up on. There is no separate sync server that could be down. Runs on I/O threads.
  */
 public final class SyncHandler {
   private static final Reply ALIVE = Reply.body(Outcome.OK, Bytes.utf8("ok\n"), Reply.TEXT);
 
   private final SyncStatus status;
 
-  /** Tells {@code status}. */
   public SyncHandler(SyncStatus status) {
     this.status = status;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.any("sync_alive", OutcomeGroup.SYNC, call -> call.respond(ready(ALIVE))),

@@ -8,7 +8,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What {@code sync_status} answers, as the original prints it: indented by four blanks, hosts in
+ * The response of {@code sync_status}, as the original prints it: indented by four blanks, hosts in
  * the order of their text, numbers of at most 31 bits.
  */
 final class SyncJson {

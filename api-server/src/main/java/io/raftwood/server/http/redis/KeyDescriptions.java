@@ -25,7 +25,7 @@ final class KeyDescriptions {
   private static final int STEP_KEYS = 64;
   private static final int STEP_BYTES = 32 << 10;
 
-  /** The revision comes first: a write guarded by it fails if any of the others is newer. */
+  /** The revision is read first: a write guarded by it fails if any other trait is newer. */
   private static final List<Trait> TRAITS = List.of(Trait.REVISION, Trait.TYPE, Trait.MILLIS_LEFT);
 
   private static final Map<String, String> SIZE_COMMANDS =

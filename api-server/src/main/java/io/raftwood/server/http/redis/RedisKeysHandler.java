@@ -55,7 +55,6 @@ public final class RedisKeysHandler {
     this.reads = reads;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         Route.withBody("redis/keys", OutcomeGroup.SCAN, this::keys),
@@ -114,7 +113,7 @@ public final class RedisKeysHandler {
   private CompletableFuture<Reply> page(
       ApiExchange call, int database, boolean details, RedisReply step) {
     if (!(step instanceof RedisReply.Array parts)) {
-      // The one error of a scan: its pattern is too much work.
+      // A scan's only error is a pattern that is too expensive to match.
       throw new RequestRefusedException(Outcome.TOO_LONG, "match");
     }
     String cursor = bytes(parts.replies().get(0)).toUtf8();

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * The lines of a load: {@code key TAB value LF}, both percent-encoded UTF-8, {@code +} being
- * itself; the last line may lack its end. Read one after another, so that a body need not be there
- * twice. Not thread-safe.
+ * itself; the last line may lack its end. Read one after another, so that a body need not be in
+ * memory twice. Not thread-safe.
  */
 public final class LoadLines {
   /** Most lines of one body. */
@@ -26,7 +26,7 @@ public final class LoadLines {
   /** A command ends before its keys and values exceed this, unless its first entry alone does. */
   static final int COMMAND_BYTES_MAX = 256 << 10;
 
-  /** Editors put it before a text, and nobody sees it; it would become a part of the key. */
+  /** The byte-order mark that editors prepend; it would invisibly become part of the key. */
   private static final Bytes MARK = Bytes.of(0xef, 0xbb, 0xbf);
 
   private final byte[] text;

@@ -14,18 +14,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What we add to the calls of DT: {@code create drop get range list info}. Runs on I/O threads;
- * {@code range} and {@code list} are answered by {@link LongReads}.
+ * Extensions of the DT API: {@code create drop get range list info}. Runs on I/O threads; {@code
+ * range} and {@code list} run on {@link LongReads}.
  */
 public final class TreeExtensionHandler {
   private final TreeRequests requests;
 
-  /** Serves {@code requests}. */
   public TreeExtensionHandler(TreeRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         requests.route("create", OutcomeGroup.TREE, this::create),

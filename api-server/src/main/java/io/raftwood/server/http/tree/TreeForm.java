@@ -39,12 +39,12 @@ final class TreeForm {
           "reverse",
           "consistency");
 
-  /** Decoded when they are needed; empty if the percent-encoding is broken. */
+  /** The values, decoded on demand; empty if the percent-encoding is broken. */
   private final Map<String, Supplier<Optional<Bytes>>> values = new HashMap<>();
 
   private final Set<String> repeated = new HashSet<>();
 
-  /** Names that are not read: unknown ones, and of a write those in its query. */
+  /** Names that are not read: unknown ones, and those in a write's query string. */
   private final List<String> ignored = new ArrayList<>();
 
   private TreeForm(String text) {
@@ -72,7 +72,7 @@ final class TreeForm {
     return call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
   }
 
-  /** The form that {@code text} is, one character for each byte. */
+  /** Parses {@code text}, which has one character for each byte. */
   static TreeForm of(String text) {
     return new TreeForm(text);
   }

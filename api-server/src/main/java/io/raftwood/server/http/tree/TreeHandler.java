@@ -12,12 +12,10 @@ import java.util.List;
 public final class TreeHandler {
   private final TreeRequests requests;
 
-  /** Serves {@code requests}. */
   public TreeHandler(TreeRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         requests.route("insert", OutcomeGroup.TREE, this::insert),

@@ -25,21 +25,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code dt/load}: many inserts in few log entries. The body's lines are all read before the first
- * is applied; then one command follows the other. Answered by {@link LongReads}.
+ * {@code dt/load}: many inserts in few log entries. The body's lines are all validated before the
+ * first is applied; then one command follows the other. Runs on {@link LongReads}.
  */
 public final class TreeLoadHandler {
-  /** What a command's number and its separator leave of a key. */
+  /** The limit of an idempotency key, less the separator and command number that are appended. */
   private static final int KEY_BYTES_MAX = Command.IDEMPOTENCY_KEY_BYTES_MAX - 8;
 
   private final TreeRequests requests;
 
-  /** Serves {@code requests}. */
   public TreeLoadHandler(TreeRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoint. */
   public List<Route> routes() {
     return List.of(requests.route("load", OutcomeGroup.TREE, this::load));
   }
@@ -59,7 +57,7 @@ public final class TreeLoadHandler {
         });
   }
 
-  /** Shorter than others: each command of the load gets it with its number behind. */
+  /** The load's idempotency key. Its limit is lower, as each command appends its number. */
   private static Optional<Bytes> idempotencyKey(ApiExchange call) {
     Optional<Bytes> key = IdempotencyKey.of(call);
     if (key.isEmpty()) {
@@ -70,7 +68,7 @@ public final class TreeLoadHandler {
     return key;
   }
 
-  /** One load under way; its parts run one after another. */
+  /** One load in flight; its commands run one after another. */
   private final class Load {
     private final TreeId tree;
     private final LoadLines lines;
@@ -85,7 +83,7 @@ public final class TreeLoadHandler {
       this.idempotencyKey = idempotencyKey;
     }
 
-    /** Goes on after so many lines. */
+    /** Executes the next command; the arguments are the counts so far. */
     CompletableFuture<Reply> next(int inserted, int existing) {
       List<TreeEntry> entries = lines.nextCommand();
       if (entries.isEmpty()) {
@@ -101,7 +99,7 @@ public final class TreeLoadHandler {
           .thenCompose(done -> after(done, inserted, existing));
     }
 
-    /** No key of a client has the separator, which no header can contain. */
+    /** A header cannot contain the NUL separator, so derived keys never collide with a client's. */
     private RequestOptions nextOptions() {
       Bytes number = Bytes.of(0).concat(Bytes.utf8(Integer.toString(commands++)));
       return TreeRequests.write(
@@ -117,7 +115,7 @@ public final class TreeLoadHandler {
       return CompletableFuture.completedFuture(TreeRequests.reply(done));
     }
 
-    /** Once something was applied, nobody may read that nothing was done. */
+    /** Once lines were applied, the failure must not claim that nothing was done. */
     private CompletableFuture<Replicated<TreeResult>> failed(Throwable failure, int applied) {
       Throwable cause = Futures.cause(failure);
       boolean mixed = applied > 0 && cause instanceof ReplicationException;

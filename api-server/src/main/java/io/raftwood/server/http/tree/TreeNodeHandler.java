@@ -21,12 +21,10 @@ import java.util.function.Function;
 public final class TreeNodeHandler {
   private final TreeRequests requests;
 
-  /** Serves {@code requests}. */
   public TreeNodeHandler(TreeRequests requests) {
     this.requests = requests;
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(
         requests.route("getroot", OutcomeGroup.TREE_READ, this::getRoot),

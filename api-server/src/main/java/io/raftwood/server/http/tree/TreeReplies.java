@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code /dt/...} says to each result of the trees. Stateless. */
+/** Maps the tree store's results to {@code /dt/...} responses. Stateless. */
 final class TreeReplies implements TreeResult.Handler<Reply> {
   private static final String EXISTED = "existed";
   private static final String MORE = "more";

@@ -30,9 +30,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What all calls on trees have in common: the parts of a request, and how a query or command
- * reaches the store and its result the client. Runs on I/O threads. Methods that read a request
- * throw {@link RequestRefusedException}.
+ * Parameter parsing and execution for all tree endpoints. Runs on I/O threads. Methods that read a
+ * request throw {@link RequestRefusedException}.
  */
 public final class TreeRequests {
   private static final TreeResult.Handler<Reply> REPLIES = new TreeReplies();
@@ -45,8 +44,8 @@ public final class TreeRequests {
   /**
    * Requests to {@code store}.
    *
-   * @param groups those that hold the trees
-   * @param longReads threads for what takes as long as its page
+   * @param groups the groups that hold the trees
+   * @param longReads threads for reads whose duration grows with their page
    */
   public TreeRequests(
       TreeStore store, KvGroups groups, LongReads longReads, TreeSettings settings) {
@@ -56,22 +55,19 @@ public final class TreeRequests {
     this.settings = settings;
   }
 
-  /** The trees. */
   TreeStore store() {
     return store;
   }
 
-  /** Threads for what takes long. */
   LongReads longReads() {
     return longReads;
   }
 
-  /** What trees are created with. */
   TreeSettings settings() {
     return settings;
   }
 
-  /** The endpoint of a call; it is answered once this node knows the cluster. */
+  /** The route of a call; it responds with "not ready" until this node knows the cluster. */
   Route route(String call, OutcomeGroup family, Consumer<ApiExchange> handler) {
     String path = "dt/" + call;
     return new Route("/" + path, path, family, true, "POST", ifReady(handler));
@@ -126,27 +122,27 @@ public final class TreeRequests {
   }
 
   /**
-   * {@code node_id}: its text, 1 byte or more. What cannot be a node id is no such node, and no bad
-   * request.
+   * {@code node_id}, 1 byte or more; empty if malformed, which means "no such node", not "bad
+   * request".
    */
   static Optional<NodeId> node(TreeForm form) {
     return NodeId.parse(form.requireSome("node_id", Integer.MAX_VALUE).toUtf8());
   }
 
-  /** Asks the store and answers, as fresh as the form's {@code consistency} says. */
+  /** Queries the store with the form's {@code consistency}, and responds. */
   void read(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, call.executor());
     call.respondWhen(store.query(query, options), found -> readReply(found, options));
   }
 
-  /** As {@link #read}, for what takes as long as its page. */
+  /** Like {@link #read}, but on {@link LongReads}. */
   void readLong(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, longReads.executor());
     call.respondFrom(
         longReads, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
   }
 
-  /** Asks all groups for their trees and answers. */
+  /** Lists the trees of all groups and responds. */
   void list(ApiExchange call, TreeForm form, TreeQuery.ListTrees query) {
     RequestOptions options = options(call, form, longReads.executor());
     call.respondFrom(
@@ -167,7 +163,7 @@ public final class TreeRequests {
         .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
   }
 
-  /** As old as the oldest part; indexes of several groups have no common meaning. */
+  /** The result is stale if any part is; applied indexes of different groups are not comparable. */
   private static Replicated<TreeResult> merged(
       List<Replicated<TreeResult.Trees>> all, TreeQuery.ListTrees query) {
     TreeResult.Trees trees =
@@ -192,12 +188,11 @@ public final class TreeRequests {
     return reply(found).freshAs(found, options.consistency());
   }
 
-  /** What is said to a result. */
   static Reply reply(Replicated<TreeResult> done) {
     return done.value().dispatch(REPLIES);
   }
 
-  /** Has the store carry out {@code command}, and answers. */
+  /** Executes {@code command} and responds. */
   void write(ApiExchange call, TreeCommand command) {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     RequestOptions options = write(call, call.executor(), idempotencyKey);
@@ -215,7 +210,7 @@ public final class TreeRequests {
         call.bundle());
   }
 
-  /** Goes on with the form's node, or answers that there is no such node. */
+  /** Passes {@code node} to {@code rest}, or responds that there is no such node. */
   static void withNode(ApiExchange call, Optional<NodeId> node, Consumer<NodeId> rest) {
     node.ifPresentOrElse(rest, () -> call.respond(Reply.of(Outcome.NO_SUCH_NODE)));
   }

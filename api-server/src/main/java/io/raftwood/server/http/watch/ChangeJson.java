@@ -38,7 +38,7 @@ final class ChangeJson {
           EventName.RENAME_FROM,
           EventName.MOVE_FROM);
 
-  /** Field names, numbers and words of the longest line, rounded up. */
+  /** Field names, numbers and keywords of the longest line, rounded up. */
   private static final int FIXED_BYTES = 192;
 
   /** The longest escape of a byte in a table's name. */
@@ -93,13 +93,15 @@ final class ChangeJson {
     numbers(out.u8('"'), change);
   }
 
-  /** At most so long is what {@link #write} makes of {@code change}, with the rest of its line. */
+  /** An upper bound on the size of the line for {@code change}. */
   static int bytesMax(Change change) {
     int encoded = change.name().length() + change.value().map(Bytes::length).orElse(0);
     return FIXED_BYTES + encoded / 3 * 4 + ESCAPE_BYTES * change.table().length();
   }
 
-  /** {@code out} or a copy, with room for {@code bytes}: a long line must not double the buffer. */
+  /**
+   * {@code out} or a copy with space for {@code bytes}: a large line must not double the buffer.
+   */
   static ByteWriter withCapacity(ByteWriter out, int bytes) {
     return bytes <= Change.VALUE_BYTES_MAX
         ? out
@@ -149,7 +151,7 @@ final class ChangeJson {
     }
   }
 
-  /** As other answers have it: a score is text already. */
+  /** Encodes the value as other responses do: base64, except for a score. */
   private static void value(ByteWriter out, Change change) {
     Bytes value = change.value().orElseThrow();
     if (change.kind() == ChangeKind.SORTED_SET_MEMBER) {
@@ -159,7 +161,7 @@ final class ChangeJson {
     }
   }
 
-  /** Names of trees are any text. */
+  /** Escapes {@code name} for JSON: a tree's name can be any text. */
   private static void text(ByteWriter out, Bytes name) {
     for (int at = 0; at < name.length(); at++) {
       int next = name.at(at);

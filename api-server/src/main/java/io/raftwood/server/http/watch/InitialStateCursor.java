@@ -9,13 +9,12 @@ import io.raftwood.change.ChangeKind;
 import java.util.Optional;
 
 /**
- * How much of the state was sent, in the order in which it is read: group after group; in each the
- * keys, then the tables of records, then the trees, each by name and their content by name.
+ * A position in a watch's initial state, which is read group by group: in each the keys, then the
+ * tables, then the trees, all in name order.
  *
- * @param group that is being read; those before are done
- * @param part of the group
- * @param table up to here they are done, itself perhaps in part; empty = none
- * @param name up to here those of {@code table} are done; empty = none
+ * @param group the group being read; earlier ones are done
+ * @param table the current table, perhaps sent in part; earlier ones are done; empty = none
+ * @param name the last name sent of {@code table}; empty = none
  * @param whole whether all of {@code table} is done
  */
 record InitialStateCursor(String group, Part part, Bytes table, Bytes name, boolean whole) {
@@ -44,33 +43,33 @@ record InitialStateCursor(String group, Part part, Bytes table, Bytes name, bool
     return new InitialStateCursor(group, Part.KEYS, Bytes.EMPTY, Bytes.EMPTY, false);
   }
 
-  /** As far in a group that was split off this one. */
+  /** This position in {@code child}, a group that was split off this one. */
   InitialStateCursor forkedTo(String child) {
     return new InitialStateCursor(child, part, table, name, whole);
   }
 
-  /** In the same group behind the record or entry {@code called}. */
+  /** The position after the record or entry {@code called}. */
   InitialStateCursor behind(Bytes called) {
     return new InitialStateCursor(group, part, table, called, false);
   }
 
-  /** In the same group behind {@code record}. */
+  /** The position after {@code record}. */
   InitialStateCursor of(Change record) {
     return new InitialStateCursor(
         group, Part.of(record.kind()), record.table(), record.name(), false);
   }
 
-  /** In the same part before the first record or entry of {@code next}. */
+  /** The position at the start of the table or tree {@code next}. */
   InitialStateCursor in(Bytes next) {
     return new InitialStateCursor(group, part, next, Bytes.EMPTY, false);
   }
 
-  /** Behind all of the same table. */
+  /** The position after the current table. */
   InitialStateCursor behindTable() {
     return new InitialStateCursor(group, part, table, Bytes.EMPTY, true);
   }
 
-  /** Before the first of the next part; empty if the group is done. */
+  /** The start of the next part; empty if the group is done. */
   Optional<InitialStateCursor> nextPart() {
     return part == Part.TREES
         ? Optional.empty()
@@ -79,7 +78,7 @@ record InitialStateCursor(String group, Part part, Bytes table, Bytes name, bool
                 group, Part.ALL[part.ordinal() + 1], Bytes.EMPTY, Bytes.EMPTY, true));
   }
 
-  /** Whether what {@code change} is about was sent, so that the change must follow. */
+  /** Whether the record of {@code change} was already sent, so that the change must be sent too. */
   boolean covers(Change change) {
     int order = Part.of(change.kind()).compareTo(part);
     if (order == 0) {

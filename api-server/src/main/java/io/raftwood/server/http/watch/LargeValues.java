@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Reads values that are too long to be kept with their changes. Thread-safe. */
+/** Reads values that are too large to be kept with their changes. Thread-safe. */
 final class LargeValues {
   private final ChangeFeed feed;
   private final boolean wanted;
@@ -53,7 +53,7 @@ final class LargeValues {
 
   /**
    * The change with its value; without one if the record has changed since: a later change follows
-   * then. Empty if the replicas have not come so far yet.
+   * then. Empty if the replicas have not caught up yet.
    */
   CompletableFuture<Optional<Change>> read(String group, Change change) {
     return read(group, change.next(), change);
@@ -79,8 +79,8 @@ final class LargeValues {
   }
 
   /**
-   * Only the changes tell whether what was found is of this write: versions start again at 1, a
-   * restore brings mod-revisions of its own, and the cache has neither.
+   * Only the change feed shows whether the value read belongs to this write: versions restart at 1,
+   * a restore brings its own mod-revisions, and the cache has neither.
    */
   private CompletableFuture<Optional<Change>> unlessChanged(
       String group,

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * Carries a watcher's cursor across splits. A child's changes begin at the revision of the split,
  * and are read once the parent's have been up to there. Pure functions.
  *
- * @param wanted the groups of {@code map} that have what is watched
+ * @param wanted the groups of {@code map} that hold the watched records
  */
 record Lineage(WatchedGroups map, List<String> wanted) {
-  /** By the newest map of {@code feed}. */
+  /** The lineage according to the newest map of {@code feed}. */
   static Lineage of(ChangeFeed feed, ChangeFilter filter) {
     return feed.map().map(map -> new Lineage(map, map.of(filter))).orElseThrow(Lineage::noMap);
   }
@@ -66,7 +66,7 @@ record Lineage(WatchedGroups map, List<String> wanted) {
         next.slotEpoch());
   }
 
-  /** The beginning of the first group of whose state nothing was sent. */
+  /** The start of the first group whose initial state has not been begun. */
   Optional<InitialStateCursor> nextState(WatchCursor cursor) {
     return wanted.stream()
         .filter(group -> cursor.in(group).isEmpty())
@@ -84,12 +84,12 @@ record Lineage(WatchedGroups map, List<String> wanted) {
         .isPresent();
   }
 
-  /** Whether that holds for any of its groups. */
+  /** Whether any group of {@code cursor} awaits an ancestor. */
   boolean awaitsParent(WatchCursor cursor) {
     return cursor.groups().stream().anyMatch(one -> awaitsParent(cursor, one.group()));
   }
 
-  /** {@code cursor} without the parents that have passed on all that is watched. */
+  /** {@code cursor} without the parents whose watched records have all moved to children. */
   WatchCursor prune(WatchCursor cursor) {
     if (cursor.groups().size() <= wanted.size()
         || cursor.state().isPresent()

@@ -9,7 +9,7 @@ import io.raftwood.watch.ChangeRead;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
-/** One answer with what there is, and the cursor to ask with again. */
+/** A long-poll response: the available changes, and the cursor for the next request. */
 final class LongPollResponse implements WatchResponse {
   private static final int FULL_BYTES = 1 << 20;
   private static final byte[] START = ascii("{\"changes\":[");
@@ -21,11 +21,7 @@ final class LongPollResponse implements WatchResponse {
   private int sentBytes;
   private boolean over;
 
-  /**
-   * Answers {@code call}.
-   *
-   * @param cursors makes text of them
-   */
+  /** Responds to {@code call}; {@code cursors} encodes cursors as text. */
   LongPollResponse(ApiExchange call, WatchSpec order, Function<WatchCursor, String> cursors) {
     this.call = call;
     this.withValues = order.withValues();
@@ -92,7 +88,7 @@ final class LongPollResponse implements WatchResponse {
     call.respond(why);
   }
 
-  /** The time to take an ordinary answer is limited anyway. */
+  /** Does nothing: the write timeout already covers an ordinary response. */
   @Override
   public void abortIfStalled(long nanos) {}
 

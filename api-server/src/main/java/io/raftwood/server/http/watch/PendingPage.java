@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The next page of the state for one watcher, from when it is read until it is sent, and its
- * memory. Used by one thread after the other.
+ * A watcher's next page of the initial state and its memory, from the read until the send. Used by
+ * one thread at a time.
  */
 final class PendingPage {
   private static final int RECORDS_FIRST = 64;
@@ -19,7 +19,7 @@ final class PendingPage {
   private Optional<StatePages.Page> page = Optional.empty();
   private int records = RECORDS_FIRST;
 
-  /** The memory that the page takes, or that it has found no room for. */
+  /** The memory that the page holds, or that it failed to reserve. */
   private long bytes;
 
   PendingPage(StatePages pages, Watchers.Registration seat) {
@@ -36,8 +36,8 @@ final class PendingPage {
   }
 
   /**
-   * Reads the page behind the state of {@code cursor}; false if there is no memory for it now. Its
-   * length is known then, and it is read again only when there is.
+   * Reads the page after the state of {@code cursor}; false if there is no memory for it now. Its
+   * size is then known, and it is read again only when that much is free.
    */
   CompletableFuture<Boolean> read(WatchCursor cursor) {
     if (!seat.memory().tryTake(bytes) || !seat.pageReads().tryAcquire()) {
@@ -70,7 +70,7 @@ final class PendingPage {
     return true;
   }
 
-  /** The page's records behind {@code cursor}; the next page is to have about {@code bytesMax}. */
+  /** Removes the page and returns its records; sizes the next page to about {@code bytesMax}. */
   List<Sent> take(WatchCursor cursor, int bytesMax) {
     StatePages.Page read = page.orElseThrow();
     drop();

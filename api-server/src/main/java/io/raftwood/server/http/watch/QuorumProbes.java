@@ -14,9 +14,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Finds out whether this node would hear of a change. A quiet ring looks the same at a node that is
- * cut off, so while a group is watched a linearizable read goes to it about once a second, one for
- * all watchers. The node is current when its changes have reached what that read saw. Thread-safe.
+ * Probes that check whether this node still receives changes. An idle group and a network partition
+ * look the same in the change ring, so while a group is watched a linearizable read goes to it
+ * about once a second, one for all watchers. The node is current when its changes have reached what
+ * that read saw. Thread-safe.
  */
 final class QuorumProbes {
   private static final Duration INTERVAL_MAX = Duration.ofSeconds(1);
@@ -33,24 +34,24 @@ final class QuorumProbes {
   private final long intervalNanos;
   private final Map<String, Probe> probes = new ConcurrentHashMap<>();
 
-  /** What a watcher may be told; the worst comes last. */
+  /** The node's contact with a group's quorum, from best to worst. */
   enum Contact {
-    /** That nothing has changed. */
+    /** The node is up to date, and may report that nothing has changed. */
     CURRENT,
-    /** Changes only, for example during an election. */
+    /** The node may send changes but no progress, for example during an election. */
     DOUBTFUL,
-    /** To go to another node. */
+    /** The client has to go to another node. */
     LOST
   }
 
   /** A linearizable read of a group. */
   @FunctionalInterface
   interface Read {
-    /** A place that the changes of {@code group} have reached by now. */
+    /** A position that the changes of {@code group} have reached by now. */
     CompletableFuture<ChangePosition> of(String group);
   }
 
-  /** Contact is lost after {@code timeout}, when other requests give up as well. */
+  /** Contact is lost after {@code timeout}, when other requests time out as well. */
   QuorumProbes(ChangeFeed feed, Duration timeout) {
     this.feed = feed;
     this.timeoutNanos = timeout.toNanos();
@@ -71,7 +72,7 @@ final class QuorumProbes {
       @Override
       public Contact apply(List<String> groups) {
         if (!known.equals(groups)) {
-          // Nobody may have probed a new group before.
+          // A new group may never have been probed.
           known = groups;
           sinceNanos = System.nanoTime();
         }
@@ -120,7 +121,7 @@ final class QuorumProbes {
       return now - confirmedNanos;
     }
 
-    /** Another replica may have answered the read, while the one here stands still. */
+    /** Waits for the local replica to reach {@code place}: another one may have served the read. */
     private CompletableFuture<Boolean> reach(ChangePosition place, long deadlineNanos) {
       return feed.end(group)
           .thenCompose(

@@ -29,15 +29,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a group holds of what is watched, in pages that go on behind a {@link InitialStateCursor}.
- * Each page is one moment of the group; the next one may be a later moment. Nothing blocks.
+ * The reader of a group's initial state, in pages that resume at an {@link InitialStateCursor}.
+ * Each page is a point-in-time read; the next one may see a later state. Nothing blocks.
  */
 final class StatePages {
   private final ChangeFeed feed;
   private final ChangeFilter filter;
   private final boolean withValues;
 
-  /** Of what {@code filter} takes. */
   StatePages(ChangeFeed feed, ChangeFilter filter, boolean withValues) {
     this.feed = feed;
     this.filter = filter;
@@ -45,12 +44,12 @@ final class StatePages {
   }
 
   /**
-   * A page.
+   * A page of the initial state.
    *
-   * @param records as if they had just been put; may be none before the end
-   * @param upTo where to go on; empty = the group is done
-   * @param place of the moment: changes before it are in the page, others are not; empty = there
-   *     was nothing to look at
+   * @param records as if they had just been put; may be empty even before the last page
+   * @param upTo where to resume; empty = the group is done
+   * @param place the position of the read: earlier changes are in the page, later ones are not;
+   *     empty = nothing was read
    */
   record Page(
       List<Change> records, Optional<InitialStateCursor> upTo, Optional<ChangePosition> place) {}
@@ -96,14 +95,14 @@ final class StatePages {
   }
 
   /**
-   * The records of the table that was found. A new one has a page of its own before: else nobody
-   * would hear of tables that are made before it while it is looked up.
+   * The records of the table that was found. A new table first gets an empty page: otherwise tables
+   * that sort before it and are created during the lookup would be missed.
    */
   private CompletableFuture<Page> table(
       InitialStateCursor from, Moment<KvResult> found, int limit) {
     boolean none = !(found.value() instanceof KvResult.Tables tables) || tables.tables().isEmpty();
     if (none) {
-      // Of a table that was just being read the rest is gone; others may follow.
+      // The rest of the table being read was deleted; other tables may follow.
       boolean others = !from.whole() && filter.table().isEmpty();
       Optional<InitialStateCursor> next =
           others ? Optional.of(from.behindTable()) : from.nextPart();
@@ -216,7 +215,7 @@ final class StatePages {
             });
   }
 
-  /** A point shortly before {@code name}: ranges of trees begin behind one. */
+  /** A key shortly before {@code name}: the start of a tree range is exclusive. */
   private static Bytes before(Bytes name) {
     if (name.isEmpty()) {
       return name;
@@ -251,7 +250,7 @@ final class StatePages {
         false);
   }
 
-  /** What was found, and of which moment. */
+  /** A query's result, and the position at which it was read. */
   private record Moment<T>(T value, ChangePosition place) {}
 
   private CompletableFuture<Moment<KvResult>> ask(InitialStateCursor from, KvQuery query) {
@@ -266,7 +265,7 @@ final class StatePages {
   }
 
   /**
-   * A replica on the other side of a split than the map has too many records or too few. Its page
+   * A replica that disagrees with the map about a split has too many records or too few. Its page
    * counts as outdated, so that it is read again.
    */
   private ChangePosition place(InitialStateCursor from, ChangeFeed.Placed found) {

@@ -3,7 +3,7 @@ package io.raftwood.server.http.watch;
 import io.raftwood.bytes.ByteWriter;
 import java.nio.charset.StandardCharsets;
 
-/** How the lines of an answer without an end look. */
+/** The line format of a streamed watch response. */
 enum StreamFormat {
   /** One JSON object a line. */
   JSON_LINES("application/x-ndjson", "\n"),

@@ -10,9 +10,9 @@ import io.raftwood.watch.ChangeRead;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
-/** An answer without an end: a line for each change. It begins with the first line. */
+/** A streamed watch response, one line per change. The head is sent with the first line. */
 final class StreamingResponse implements WatchResponse {
-  /** What is sent at a time; a single change can be longer. */
+  /** The bytes sent at a time; a single change can be larger. */
   private static final int FULL_BYTES = 32 << 10;
 
   private static final int CAPACITY = 1024;
@@ -26,11 +26,7 @@ final class StreamingResponse implements WatchResponse {
   private int sentBytes;
   private boolean over;
 
-  /**
-   * Answers {@code call}.
-   *
-   * @param cursors makes text of them
-   */
+  /** Responds to {@code call}; {@code cursors} encodes cursors as text. */
   StreamingResponse(ApiExchange call, WatchSpec order, Function<WatchCursor, String> cursors) {
     this.call = call;
     this.form = order.form();

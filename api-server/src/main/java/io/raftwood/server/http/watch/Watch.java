@@ -14,22 +14,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * One open request. It takes a step only when the client has taken what the last ones found, so a
- * slow client costs nothing but its socket. Confined to the request's I/O thread.
+ * One open watch request. It takes the next step only when the client has read the previous output,
+ * so a slow client costs nothing but its socket. Confined to the request's I/O thread.
  */
 final class Watch implements LongRequestListener {
-  /** So long it looks for changes in a row; others want to be served, too. */
+  /** How long a watch may scan without yielding the thread to other connections. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** How often a quiet watcher moves on, past what is not for it. */
+  /** How often an idle watcher advances its cursor past changes that it does not watch. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** After so many changes of others the client gets a newer cursor, lest its own gets too old. */
+  /** After this many skipped revisions the client gets a newer cursor, before its own expires. */
   private static final long PASSED_MAX = 10_000;
 
   private static final long SOON_MILLIS = 5;
 
-  /** So many times the time between two lines a client may keep memory that others wait for. */
+  /** For how many progress intervals a stalled client may hold memory that others wait for. */
   private static final int STALLED_MAX = 12;
 
   private final ApiExchange call;
@@ -41,7 +41,7 @@ final class Watch implements LongRequestListener {
   private WatchCursor here = WatchCursor.NOWHERE;
   private WatchCursor told = WatchCursor.NOWHERE;
 
-  /** When it was told something; at first when it began. */
+  /** When the client was last sent something; initially when the watch began. */
   private long toldNanos = System.nanoTime();
 
   private long lookedNanos = toldNanos;
@@ -50,7 +50,6 @@ final class Watch implements LongRequestListener {
   private boolean woken;
   private boolean over;
 
-  /** Answers {@code call} as {@code order} says. */
   Watch(
       ApiExchange call,
       WatchSpec order,
@@ -67,7 +66,7 @@ final class Watch implements LongRequestListener {
     this.settings = settings;
   }
 
-  /** Begins; {@code beginning} gets what is told that there may be something new. */
+  /** Starts the watch; {@code beginning} creates the scan, given the wake-up callback. */
   void start(Function<Runnable, WatchScan> beginning) {
     if (over) {
       return;
@@ -118,8 +117,8 @@ final class Watch implements LongRequestListener {
   }
 
   /**
-   * Leaves the thread to others. A task would not do: the thread runs all that there are before it
-   * looks at its connections.
+   * Yields the thread through a timer. A task would not do: the thread runs all its tasks before it
+   * polls its connections.
    */
   private void pause() {
     busy = true;
@@ -146,12 +145,12 @@ final class Watch implements LongRequestListener {
     }
   }
 
-  /** Gives back the memory of what is over; never while a step is under way. */
+  /** Releases memory that is no longer used; never call while a step is in flight. */
   private void settle() {
     seat.memory().settle(response.heldBytes() + walk.heldBytes());
   }
 
-  /** Whether there may be more. */
+  /** Processes a completed step; returns whether there may be more. */
   private boolean take(CompletableFuture<WatchScan.Step> done) {
     boolean more = tell(done);
     settle();
@@ -173,13 +172,13 @@ final class Watch implements LongRequestListener {
       response.synced(here);
     }
     boolean more = step.rest() == WatchScan.Rest.MORE || step.rest() == WatchScan.Rest.SYNCED;
-    // Who waits for memory hears of it as well.
+    // A watcher that waits for memory gets progress as well.
     boolean due = response.isFull() || isOverdue() || !more && isDue();
     rest(step.rest(), due && !trySend());
     return more || woken;
   }
 
-  /** The first answer follows a probe within milliseconds, so it does not wait for a tick. */
+  /** Schedules a retry. The first response follows a probe within milliseconds, not a tick. */
   private void rest(WatchScan.Rest rest, boolean putOff) {
     if (rest == WatchScan.Rest.SOON) {
       soon();
@@ -195,7 +194,9 @@ final class Watch implements LongRequestListener {
     return response.bytes() > 0 || !begun && !waits;
   }
 
-  /** Whoever has much to pass over hears of it now and then, and need not begin again. */
+  /**
+   * A client whose watch skips many changes still gets progress, so that it need not start over.
+   */
   private boolean isOverdue() {
     Duration progress = settings.progress();
     Duration quiet = order.patience().filter(wait -> wait.compareTo(progress) > 0).orElse(progress);
@@ -209,7 +210,7 @@ final class Watch implements LongRequestListener {
         .isPresent();
   }
 
-  /** That nothing has changed is said only by a node that would know. */
+  /** Sends the pending output. Only a node that is current may report that nothing has changed. */
   private boolean trySend() {
     if (response.bytes() == 0 && !isCurrent()) {
       return false;
@@ -249,7 +250,7 @@ final class Watch implements LongRequestListener {
       ErrorMapper.reply(failure);
       response.end(here);
     }
-    // Else no node answers now: the next look tries again.
+    // Otherwise no replica is reachable now: the next scan retries.
   }
 
   private void soon() {
@@ -314,7 +315,7 @@ final class Watch implements LongRequestListener {
         && (now - toldNanos >= settings.progress().toNanos() || here.isAheadOf(told, PASSED_MAX));
   }
 
-  /** The client goes on with the last cursor that it has. */
+  /** Ends the watch; the client resumes from the last cursor that it received. */
   private void refuse(Reply why) {
     over = true;
     response.refuse(why);

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Where a watcher stands: everything before was sent. Clients keep it as text that means nothing to
- * them; every node of the cluster takes it.
+ * A watcher's position: everything before it was sent. Clients keep it as an opaque token that
+ * every node of the cluster accepts.
  *
- * @param groups where it stands in each group that it has looked at; few
- * @param states how much of the state was sent: of the group that is being read, then of those that
- *     were split off it meanwhile; none = all, or none was wanted
- * @param slotEpoch up to which it has followed splits. Its text has that only beside a state: else
- *     every group that it lacks is new
+ * @param groups the position in each group that was read; few
+ * @param states the progress of the initial state: in the group being read, then in those split off
+ *     it meanwhile; none = complete, or not requested
+ * @param slotEpoch up to which splits were followed. Encoded only together with a state: otherwise
+ *     every group that the cursor lacks is new
  */
 record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int slotEpoch) {
   private static final int FORMAT = 1;
@@ -29,12 +29,12 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
   private static final int ONE_STATE = 1;
   private static final int STATES_IN_EPOCH = 2;
 
-  /** More than the numbers of the head, of a group or of the state take. */
+  /** An upper bound on the encoded numbers of the header, of a group or of a state. */
   private static final int NUMBERS_BYTES = 18;
 
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
-  /** The beginning. */
+  /** The cursor of a watch that has read nothing yet. */
   static final WatchCursor NOWHERE = new WatchCursor(List.of(), List.of(), 0);
 
   /** A group by its full name, and the place up to which its changes were sent. */
@@ -50,7 +50,7 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
     return Optional.empty();
   }
 
-  /** This with another place in {@code group}. */
+  /** A copy with another position in {@code group}. */
   WatchCursor with(String group, ChangePosition place) {
     InGroup moved = new InGroup(group, place);
     if (groups.size() == 1 && groups.get(0).group().equals(group)) {
@@ -62,23 +62,23 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
     return new WatchCursor(changed, states, slotEpoch);
   }
 
-  /** This with so much sent of the state that is being read; empty = all of that group. */
+  /** A copy with new progress in the initial state being read; empty = that group is done. */
   WatchCursor with(Optional<InitialStateCursor> sent) {
     return new WatchCursor(
         groups, Stream.concat(sent.stream(), states.stream().skip(1)).toList(), slotEpoch);
   }
 
-  /** Of the group that is being read. */
+  /** The progress of the initial state in the group being read. */
   Optional<InitialStateCursor> state() {
     return states.isEmpty() ? Optional.empty() : Optional.of(states.get(0));
   }
 
-  /** Of {@code group}, if its state was sent in part. */
+  /** The progress of the initial state in {@code group}, if it was sent in part. */
   Optional<InitialStateCursor> stateOf(String group) {
     return states.stream().filter(sent -> sent.group().equals(group)).findFirst();
   }
 
-  /** Whether it is behind {@code older} by so many revisions in any group. */
+  /** Whether this cursor is at least {@code revisions} ahead of {@code older} in any group. */
   boolean isAheadOf(WatchCursor older, long revisions) {
     for (InGroup one : groups) {
       long before = older.in(one.group()).map(ChangePosition::revision).orElse(0L);
@@ -89,7 +89,7 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
     return false;
   }
 
-  /** At most so long is its {@link #text}. */
+  /** An upper bound on the length of {@link #text}. */
   int textBytesMax() {
     int bytes = NUMBERS_BYTES;
     for (InGroup one : groups) {
@@ -101,7 +101,7 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
     return bytes / 3 * 4;
   }
 
-  /** What cursors have of the id of a cluster. */
+  /** The checksum of a cluster ID, as cursors carry it. */
   static int mark(String cluster) {
     return checksum(Bytes.utf8(cluster));
   }

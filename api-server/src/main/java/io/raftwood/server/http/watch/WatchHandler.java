@@ -28,11 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/**
- * {@code watch}: every change of what the client names, as long as it likes. Runs on I/O threads.
- */
+/** {@code watch}: the changes that match a client's filter. Runs on I/O threads. */
 public final class WatchHandler {
-  /** Any record tells how far its group has come, whether it is there or not. */
+  /** Observing any record, even an absent one, returns its group's revision. */
   private static final KvQuery ANY = new KvQuery.Observe(RecordId.key(Bytes.of(0)));
 
   private static final CacheQuery ANY_CACHED = new CacheQuery.TimeLeft(Bytes.of(0));
@@ -46,12 +44,12 @@ public final class WatchHandler {
   private final Watchers watchers;
   private final Duration request;
 
-  /** A feed, and who checks that it keeps up. */
+  /** A feed, and the probes that check that it is current. */
   private record Source(ChangeFeed feed, QuorumProbes probes) {}
 
   /**
-   * Shows {@code changes} and {@code events}; {@code groups} and {@code cache} tell how far they
-   * must reach.
+   * Serves {@code changes} and {@code events}; reads of {@code groups} and {@code cache} show
+   * whether the feeds are current.
    */
   public WatchHandler(
       ChangeFeed changes,
@@ -71,7 +69,6 @@ public final class WatchHandler {
     this.watchers = new Watchers(settings.watch(), account, registry);
   }
 
-  /** The endpoints. */
   public List<Route> routes() {
     return List.of(Route.withBody("watch", OutcomeGroup.SCAN, this::watch));
   }
@@ -101,7 +98,7 @@ public final class WatchHandler {
     watch.start(wake -> new WatchScan(feed, order, newest, seat, wake));
   }
 
-  /** Behind everything that was acknowledged until now. */
+  /** A position after every write that was acknowledged so far. */
   private CompletableFuture<ChangePosition> read(String group, Executor executor) {
     RequestOptions options = linearizable(executor);
     return groups
@@ -128,7 +125,7 @@ public final class WatchHandler {
         .thenComposeAsync(same -> awaitChild(same, deadline), QuorumProbes.SOON);
   }
 
-  /** The cache does not tell its revision. */
+  /** Only checks the quorum: the cache does not report its revision. */
   private CompletableFuture<ChangePosition> readCache(Executor executor) {
     return cache
         .query(ANY_CACHED, linearizable(executor))

@@ -3,14 +3,14 @@ package io.raftwood.server.http.watch;
 import java.util.List;
 
 /**
- * What one watcher holds of the memory for all: changes that were read, and lines that its client
- * has not taken yet. Thread-safe: what comes from another node is counted on a network thread.
+ * One watcher's share of the watch budget: changes that were read, and lines that its client has
+ * not read yet. Thread-safe: changes from another node are counted on a network thread.
  */
 final class WatchMemory {
-  /** So much a watcher has without the budget: short changes flow while that is used up. */
+  /** The bytes not charged to the budget, so that small changes flow while it is exhausted. */
   private static final int FREE_BYTES = 8 << 10;
 
-  /** What a step takes at most, unless a single change needs more. */
+  /** The most memory that a step reserves, unless a single change needs more. */
   private static final int STEP_BYTES_MAX = 256 << 10;
 
   private final Budget budget;
@@ -19,10 +19,10 @@ final class WatchMemory {
 
   /** The memory that all watchers share. Thread-safe. */
   interface Budget {
-    /** Takes {@code bytes}, if they are there. */
+    /** Reserves {@code bytes}, if they are available. */
     boolean tryTake(long bytes);
 
-    /** Takes {@code bytes} that are in use already; gives back if they are negative. */
+    /** Charges {@code bytes} that are already in use; releases if negative. */
     void adjust(long bytes);
   }
 
@@ -30,7 +30,7 @@ final class WatchMemory {
     this.budget = budget;
   }
 
-  /** Takes {@code more}, if there is room; never after {@link #close}. */
+  /** Reserves {@code more} bytes if they are available; fails after {@link #close}. */
   synchronized boolean tryTake(long more) {
     long missing = counted(bytes + more) - counted(bytes);
     if (closed || missing > 0 && !budget.tryTake(missing)) {
@@ -41,10 +41,10 @@ final class WatchMemory {
   }
 
   /**
-   * Takes memory for the first of {@code found}.
+   * Reserves memory for a prefix of {@code found}.
    *
-   * @param reserved what was taken for them beforehand
-   * @return for how many; 0 if there is no room for one
+   * @param reserved the bytes already reserved for it
+   * @return the length of the prefix; 0 if not even one change fits
    */
   int admit(List<WatchScan.Sent> found, long reserved) {
     int count = admit(found, reserved, STEP_BYTES_MAX);
@@ -65,7 +65,7 @@ final class WatchMemory {
     return tryTake(Math.max(0, needed - reserved)) ? count : 0;
   }
 
-  /** From now on it holds {@code held}. */
+  /** Sets the watcher's usage to {@code held} bytes. */
   synchronized void settle(long held) {
     long difference = counted(held) - counted(bytes);
     if (closed) {
@@ -77,12 +77,12 @@ final class WatchMemory {
     bytes = held;
   }
 
-  /** Whether it holds something of the budget. */
+  /** Whether the watcher holds any of the budget. */
   synchronized boolean isHolding() {
     return counted(bytes) > 0;
   }
 
-  /** The client has left. */
+  /** Releases everything when the watch has ended. */
   synchronized void close() {
     settle(0);
     closed = true;

@@ -23,11 +23,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads what a client asks for; each parameter narrows it. Ours, not hustdb's, so parameters are
- * read alike in both modes. Methods throw {@link RequestRefusedException}.
+ * The parser of a watch request; each parameter narrows the filter. An extension of hustdb's API,
+ * so parameters are read alike in both modes. Methods throw {@link RequestRefusedException}.
  */
 final class WatchParameters {
-  /** Longest wait of one answer; proxies give up sooner or later. */
+  /** The longest wait of a long poll; proxies time out sooner or later. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private static final Pattern WAIT = Pattern.compile("([0-9]{1,9})(ms|s|m)");
@@ -36,7 +36,6 @@ final class WatchParameters {
   private final RequestParameters parameters = new RequestParameters(HustdbDialect.DEFAULT);
   private final HttpLimits limits;
 
-  /** Within {@code limits}. */
   WatchParameters(HttpLimits limits) {
     this.limits = limits;
   }
@@ -108,7 +107,7 @@ final class WatchParameters {
       kinds.remove(ChangeKind.OBJECT);
     }
     if (table.isPresent() && !KvLimits.isTable(table.get().toUtf8())) {
-      // Only these have such names.
+      // Only trees and cache hashes can have such names.
       kinds.retainAll(Set.of(ChangeKind.TREE, ChangeKind.CACHE));
     }
     if (kinds.isEmpty()) {
@@ -117,7 +116,7 @@ final class WatchParameters {
     return kinds;
   }
 
-  /** What the cache holds comes and goes too often for who has not asked for it. */
+  /** The default kinds. The cache changes too often to be included unless requested. */
   private static Set<ChangeKind> usual() {
     return EnumSet.range(ChangeKind.KEY, ChangeKind.TREE);
   }

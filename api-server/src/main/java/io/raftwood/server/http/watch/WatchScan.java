@@ -20,16 +20,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * What one watcher is sent, step by step: changes of all groups; before that the state, if it is
- * wanted. Pages of the state are mixed with the changes of what was sent already, so that a store
- * of any size comes to an end, and nothing is older than what was sent before. Used by one thread
- * after the other.
+ * The scan that produces a watcher's output, step by step: the initial state if requested, and the
+ * changes of all groups. Pages of the state are interleaved with changes to records already sent,
+ * so that the scan ends for a store of any size, and nothing is older than what was sent before.
+ * Used by one thread at a time.
  */
 final class WatchScan implements AutoCloseable {
-  /** What one look for changes brings; a single change can be longer. */
+  /** The bytes of changes read in one step; a single change can be larger. */
   private static final int STEP_BYTES = 16 << 10;
 
-  /** For the map that a cursor from another node needs. */
+  /** How long to wait for the newer map that a cursor from another node needs. */
   private static final Duration MAP_PATIENCE = Duration.ofSeconds(3);
 
   private final ChangeFeed feed;
@@ -54,16 +54,16 @@ final class WatchScan implements AutoCloseable {
     NOW,
     /** With the state. */
     STATE,
-    /** Where another one has ended. */
+    /** At the cursor of an earlier watch. */
     CURSOR
   }
 
   /**
-   * Begins.
+   * Starts the scan.
    *
-   * @param newest a place of a group behind everything that was acknowledged before: where it
-   *     begins, with the state or without
-   * @param wake told that there may be something new, as {@link ChangeFeed#watch} says
+   * @param newest a group's position after all acknowledged writes: where the watch begins, with
+   *     the initial state or without
+   * @param wake called when there may be new changes, as {@link ChangeFeed#watch} says
    */
   WatchScan(
       ChangeFeed feed,
@@ -79,7 +79,7 @@ final class WatchScan implements AutoCloseable {
     this.seat = seat;
     this.opening = order.start() == Start.NOW;
     this.cursor = order.cursor();
-    // A cursor names the group last that has moved last.
+    // A cursor's last group is the one that advanced most recently.
     this.unfinished = cursor.groups().stream().map(WatchCursor.InGroup::group).reduce((a, b) -> b);
     this.lineage = Lineage.of(feed, filter);
     if (lineage.wanted().isEmpty()) {
@@ -91,9 +91,9 @@ final class WatchScan implements AutoCloseable {
     this.watcher = feed.watch(filter, wake);
   }
 
-  /** A change, and where who has seen it stands. */
+  /** A change, and the cursor after it. */
   record Sent(Change change, WatchCursor cursor) {
-    /** At most so long is its line; an event has the cursor twice. */
+    /** An upper bound on the size of the line; a server-sent event has the cursor twice. */
     int lineBytesMax() {
       return ChangeJson.bytesMax(change) + 2 * cursor.textBytesMax();
     }
@@ -107,16 +107,16 @@ final class WatchScan implements AutoCloseable {
   }
 
   /**
-   * What a step has found.
+   * The result of a step.
    *
-   * @param changes to be sent; may be none
-   * @param rest what is to be done now
+   * @param changes to be sent; may be empty
+   * @param rest what to do next
    */
   record Step(List<Sent> changes, Rest rest) {}
 
   /** What follows a step. */
   enum Rest {
-    /** Another one. */
+    /** Another step at once. */
     MORE,
     /** The state was sent; then another step. */
     SYNCED,
@@ -128,7 +128,7 @@ final class WatchScan implements AutoCloseable {
     CROWDED
   }
 
-  /** The changes from the cursor on are not to be had any more. */
+  /** The changes after the cursor are no longer available. */
   static final class GoneException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -144,19 +144,16 @@ final class WatchScan implements AutoCloseable {
     }
   }
 
-  /** Everything before was found. */
+  /** The position after everything that the steps have returned. */
   WatchCursor cursor() {
     return cursor;
   }
 
-  /**
-   * Whether the cursor still lacks groups: whoever went on there would get all of their changes.
-   */
+  /** Whether the cursor still lacks groups: resuming from it would replay all their changes. */
   boolean isOpening() {
     return opening;
   }
 
-  /** The groups that it watches. */
   List<String> watched() {
     return lineage.read(cursor);
   }
@@ -172,12 +169,12 @@ final class WatchScan implements AutoCloseable {
     return feed.map().orElseThrow().slotEpoch();
   }
 
-  /** What it keeps in memory between two steps. */
+  /** The memory that the scan holds between two steps. */
   long heldBytes() {
     return 2L * cursor.textBytesMax() + page.heldBytes();
   }
 
-  /** There may be something new. */
+  /** Notes that there may be new changes. */
   void woken() {
     ended.clear();
   }
@@ -198,13 +195,13 @@ final class WatchScan implements AutoCloseable {
     }
     if (cursor.slotEpoch() != lineage.map().slotEpoch()) {
       cursor = lineage.follow(cursor);
-      // It may have records that a child has now.
+      // The pending page may have records that now belong to a child.
       page.drop();
       ended.clear();
     }
     cursor = lineage.prune(cursor);
     List<String> all = groups();
-    // First of all, so that no change is told with a cursor that lacks a group.
+    // Do this first, so that no change is sent with a cursor that lacks a group.
     for (String group : all) {
       if (cursor.in(group).isEmpty()) {
         return begin(group);
@@ -225,7 +222,7 @@ final class WatchScan implements AutoCloseable {
       }
     }
     if (!ended.containsAll(all)) {
-      // The parent's replica is behind the map, and wakes nobody when it reaches the split.
+      // The parent's replica lags the map, and sends no wake-up when it reaches the split.
       ended.clear();
       return step(Rest.SOON);
     }
@@ -235,7 +232,7 @@ final class WatchScan implements AutoCloseable {
     return page.get().isPresent() ? page() : readPage(cursor.state().get());
   }
 
-  /** Those that are there, and those that were; of the state's those that were begun. */
+  /** The cursor's groups and the wanted ones; during the initial state, only those begun. */
   private List<String> groups() {
     List<String> all = new ArrayList<>();
     cursor.groups().forEach(one -> all.add(one.group()));
@@ -262,7 +259,7 @@ final class WatchScan implements AutoCloseable {
         .apply(group)
         .thenApply(
             end -> {
-              // Behind a split, the place would say nothing of the child.
+              // After a split, the position would say nothing about the child.
               if (cursor.slotEpoch() == slotEpoch()) {
                 cursor = cursor.with(group, end);
               }
@@ -288,7 +285,7 @@ final class WatchScan implements AutoCloseable {
     }
     ChangeRead.Page found = (ChangeRead.Page) read;
     Optional<InitialStateCursor> sent = cursor.stateOf(group);
-    // A page of the state that waits comes before the changes behind its moment.
+    // A pending page of the state is sent before the changes that follow its position.
     Optional<ChangePosition> limit =
         cursor
             .state()
@@ -302,7 +299,7 @@ final class WatchScan implements AutoCloseable {
         continue;
       }
       if (values.isNeededFor(change)) {
-        // It makes a step of its own: there may be no room for several.
+        // A large value gets its own step: the budget may not fit several.
         return changes.isEmpty()
             ? large(group, sent(group, change))
             : sendFirst(group, changes, admit(changes));
@@ -328,7 +325,7 @@ final class WatchScan implements AutoCloseable {
     return step(changes, Rest.MORE);
   }
 
-  /** Until the state is sent the client's copy is not whole anyway, and changes are left out. */
+  /** Clears {@code more} during the initial state: changes are skipped, and the copy is partial. */
   private Sent sent(String group, Change change) {
     return new Sent(
         cursor.state().isPresent() ? change.withMore(false) : change,
@@ -339,7 +336,7 @@ final class WatchScan implements AutoCloseable {
     return seat.memory().admit(changes, 0);
   }
 
-  /** The others are read again. */
+  /** Sends the first {@code count} changes; the others are read again. */
   private CompletableFuture<Step> sendFirst(String group, List<Sent> changes, int count) {
     if (count == 0) {
       return crowded();
@@ -357,7 +354,7 @@ final class WatchScan implements AutoCloseable {
     }
   }
 
-  /** Watchers that kept their pages while they wait could wait for each other. */
+  /** Drops the page: watchers that held memory while waiting for more could deadlock. */
   private CompletableFuture<Step> crowded() {
     page.drop();
     return step(Rest.CROWDED);
@@ -380,13 +377,13 @@ final class WatchScan implements AutoCloseable {
     return page.read(cursor)
         .thenCompose(
             kept -> {
-              // Changes up to the page's moment come first.
+              // Changes up to the page's position come first.
               ended.remove(from.group());
               return step(kept ? Rest.MORE : Rest.CROWDED);
             });
   }
 
-  /** All changes before the page's moment were sent, unless this node has not come so far. */
+  /** Sends the page once all changes before its position were sent; retries if this node lags. */
   private CompletableFuture<Step> page() {
     InitialStateCursor from = cursor.state().orElseThrow();
     StatePages.Page read = page.get().orElseThrow();
@@ -394,7 +391,7 @@ final class WatchScan implements AutoCloseable {
     int order = read.place().map(place -> place.compareTo(here)).orElse(0);
     if (order != 0) {
       if (order < 0) {
-        // An older replica has answered: changes between its moment and here would be missing.
+        // A lagging replica served the page: changes between its position and here would be lost.
         page.drop();
       }
       ended.remove(from.group());

@@ -8,14 +8,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a client asks for.
+ * The parameters of a watch.
  *
  * @param filter what is watched
- * @param withValues whether values are wanted
- * @param start where it begins
- * @param cursor where it goes on; {@link WatchCursor#NOWHERE} unless it does
- * @param form how it is answered
- * @param patience how long one answer waits for a change; empty = the answer has no end
+ * @param start where the watch begins
+ * @param cursor where it resumes; {@link WatchCursor#NOWHERE} for a new watch
+ * @param form the format of a streamed response
+ * @param patience how long a long poll waits for a change; empty = stream
  */
 record WatchSpec(
     ChangeFilter filter,
@@ -24,7 +23,7 @@ record WatchSpec(
     WatchCursor cursor,
     StreamFormat form,
     Optional<Duration> patience) {
-  /** What its names take in memory: in the filter, in the selection and in the cursor. */
+  /** The memory of the request's names: in the filter, in the selection and in the cursor. */
   long bytes() {
     return 2L * filter.name().length() + cursor.textBytesMax();
   }

@@ -19,23 +19,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Those who watch at this node: as many as may, in all and of each user, and what they are sent.
- * Thread-safe.
+ * The registry of this node's watchers, with their limits, memory budget and metrics. Thread-safe.
  */
 final class Watchers {
-  /** For each other one who has much to look at: so they never take a whole thread together. */
+  /** The pause per other pausing watcher, so that together they never occupy a whole thread. */
   private static final long PAUSE_MILLIS = 10;
 
-  /** Clients take a node that is silent for long for dead. */
+  /** Clients consider a node dead if it is silent for long. */
   private static final long PAUSE_MILLIS_MAX = 1000;
 
-  /** For so long after a value found no room, somebody still waits for it. */
+  /** How long after a failed reservation its watcher is assumed to be still waiting. */
   private static final long CROWDED_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PAUSE_MILLIS_MAX);
 
-  /** Pages of the state that are read at a time; how long one is, is known only then. */
+  /** Limits concurrent reads of state pages, whose size is known only afterwards. */
   private static final int PAGE_READS_MAX = 2;
 
-  /** Names of a request up to here are not counted. */
+  /** A request's names are not charged up to this size. */
   private static final int FREE_NAME_BYTES = 1 << 10;
 
   private static final long NAMES_BYTES_MAX = 16 << 20;
@@ -49,7 +48,7 @@ final class Watchers {
   private final ByteBudget names = new ByteBudget(NAMES_BYTES_MAX);
   private final Semaphore pageReads = new Semaphore(PAGE_READS_MAX);
 
-  /** The last time that there was no room for a value; its watcher asks again after a pause. */
+  /** The last failed reservation; its watcher retries after a pause. */
   private volatile Optional<Refusal> refusal = Optional.empty();
 
   private final AtomicInteger pausing = new AtomicInteger();
@@ -94,10 +93,10 @@ final class Watchers {
   }
 
   /**
-   * Takes in another one of {@code user}; refuses him if there are too many.
+   * Registers a watcher of {@code user}, or rejects it if there are too many.
    *
-   * @param nameBytes what the names of his request take for as long as he watches
-   * @param contact of this node to some groups
+   * @param nameBytes the memory of the request's names, held until the watch ends
+   * @param contact this node's contact with the given groups
    */
   Registration enter(
       Optional<String> user, long nameBytes, Function<List<String>, QuorumProbes.Contact> contact) {
@@ -117,7 +116,7 @@ final class Watchers {
 
   private record Refusal(Registration watcher, long nanos) {}
 
-  /** The place of one watcher. */
+  /** One registered watcher. */
   final class Registration implements WatchMemory.Budget {
     private final Optional<String> user;
     private final long nameBytes;
@@ -157,7 +156,7 @@ final class Watchers {
       return pageReads;
     }
 
-    /** Whether this node would hear of a change in {@code groups}. */
+    /** Whether this node would receive a change in {@code groups}. */
     QuorumProbes.Contact contact(List<String> groups) {
       return contact.apply(groups);
     }
@@ -179,7 +178,7 @@ final class Watchers {
       bytes.inc(count);
     }
 
-    /** How many milliseconds to pause in the midst of a long look; {@link #resume} ends it. */
+    /** Begins a pause in a long scan and returns its milliseconds; {@link #resume} ends it. */
     long pause() {
       return Math.min(PAUSE_MILLIS_MAX, 1 + (pausing.incrementAndGet() - 1) * PAUSE_MILLIS);
     }
@@ -197,7 +196,7 @@ final class Watchers {
           .isPresent();
     }
 
-    /** Leaves; once or several times comes to the same. */
+    /** Unregisters the watcher. Idempotent. */
     void leave() {
       if (left.compareAndSet(false, true)) {
         memory.close();

@@ -1,8 +1,7 @@
 /**
- * {@code watch}: changes as they happen, for as long as the client likes.
+ * The {@code watch} endpoint, which sends changes as they happen.
  *
- * <p>Belongs here: what clients ask for and where they stand, the state that a watch can begin
- * with, the lines that they get. Does not belong here: where changes come from (see {@code watch}
- * of the store), how an answer without an end is written (see {@code server.http}).
+ * <p>This package has the parameters, cursors, initial state and response formats. The changes come
+ * from the store's {@code watch} package, and {@code server.http} writes streamed responses.
  */
 package io.raftwood.server.http.watch;
