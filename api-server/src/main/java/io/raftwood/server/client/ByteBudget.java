@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bytes that may be held at one time. A {@linkplain #part part} has a limit of its own, and counts
- * in its account too. Thread-safe, never blocks.
+ * A memory budget in bytes. A {@linkplain #part part} has a limit of its own, and counts in its
+ * account too. Thread-safe, never blocks.
  */
 public final class ByteBudget {
-  /** Requests up to this length are served however little memory is left. */
+  /** Requests up to this size may overdraw the budget. */
   public static final int SHORT_BYTES = 64 << 10;
 
   private final long limit;
@@ -26,8 +26,8 @@ public final class ByteBudget {
   }
 
   /**
-   * The account of all that clients make a node keep. The rest of the heap is for caches, and for
-   * replicating and applying the largest entry.
+   * The account for all memory held on behalf of clients. The rest of the heap is for caches, and
+   * for replicating and applying the largest entry.
    */
   public static ByteBudget ofHeap(long heapBytes) {
     return new ByteBudget(heapBytes / 8 * 3);
@@ -43,7 +43,7 @@ public final class ByteBudget {
     return account.orElse(this);
   }
 
-  /** Takes {@code bytes}, if they are there; what was taken must be {@link #release}d. */
+  /** Acquires {@code bytes} if they are available; the caller must {@link #release} them. */
   public boolean tryAcquire(long bytes) {
     if (!tryAcquireUpTo(limit, bytes)) {
       return false;
@@ -56,9 +56,9 @@ public final class ByteBudget {
   }
 
   /**
-   * As {@link #tryAcquire} for a request that has {@code whole} then. Up to 64 KiB it may take of
-   * an eighth more than the limit, however full the account is: else a few long requests or replies
-   * that move slowly keep out all others.
+   * Like {@link #tryAcquire(long)}, for a request that will then hold {@code whole} bytes. Up to 64
+   * KiB it may exceed the limit by an eighth, however full the account is: otherwise a few large,
+   * slow requests or replies would block all others.
    */
   public boolean tryAcquire(long bytes, long whole) {
     if (whole > SHORT_BYTES) {
@@ -94,7 +94,7 @@ public final class ByteBudget {
     return used.get() <= limit / 2 && account().used() <= account().limit;
   }
 
-  /** Gives back what {@link #tryAcquire} took. */
+  /** Releases acquired bytes. */
   public void release(long bytes) {
     if (bytes == 0) {
       return;
@@ -117,20 +117,20 @@ public final class ByteBudget {
     return limit;
   }
 
-  /** As {@link #tryAcquire}; one alone may have more than the limit, or than the account has. */
+  /** Like {@link #tryAcquire(long)}, but a sole holder may exceed the limit and the account. */
   public boolean tryAcquireLarge(long bytes) {
     return tryAcquire(bytes) || used.compareAndSet(0, bytes) && charged(bytes);
   }
 
-  /** Takes {@code bytes} even if they are not there. */
+  /** Acquires {@code bytes} even beyond the limit. */
   public void acquire(long bytes) {
     used.addAndGet(bytes);
     charged(bytes);
   }
 
   /**
-   * Whether more is taken than even what cannot be refused may take: an eighth more than the
-   * account has. Then only closing connections helps.
+   * Whether the account exceeds its limit by more than an eighth, the allowance for memory that
+   * cannot be refused. Then only closing connections helps.
    */
   public boolean isOverdrawn() {
     return account().used() > account().overdraft();

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Threads for requests that take as long as what they list: they must not hold up the I/O threads.
- * The number of such requests under way is bounded; each has at most one task waiting here, so the
- * queue is bounded too and never refuses the rest of a request that has begun. Thread-safe.
+ * The thread pool for listings and other long reads, which must not block the I/O threads. The
+ * number of reads in flight is bounded; each has at most one task queued, so the queue is bounded
+ * too and never rejects the rest of a request that has begun. Thread-safe.
  */
 public final class LongReads {
   private static final int THREADS = 2;
@@ -34,12 +34,12 @@ public final class LongReads {
     return threads;
   }
 
-  /** Requests under way. */
+  /** Requests in flight. */
   public int underWay() {
     return underWay.get();
   }
 
-  /** Has {@code read} begin on a thread of this. Too many such reads: overloaded. */
+  /** Starts {@code read} on the pool; fails as overloaded if too many are in flight. */
   public <T> CompletableFuture<T> start(Deadline deadline, Supplier<CompletableFuture<T>> read) {
     if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
       underWay.decrementAndGet();
@@ -49,7 +49,7 @@ public final class LongReads {
     return queue(deadline, read).whenComplete((reply, failure) -> underWay.decrementAndGet());
   }
 
-  /** As {@link #start}, but never too many: for short reads of which others bound the number. */
+  /** Like {@link #start}, but without the limit: for short reads whose number the caller bounds. */
   public <T> CompletableFuture<T> queue(Deadline deadline, Supplier<CompletableFuture<T>> read) {
     try {
       return CompletableFuture.supplyAsync(() -> begin(deadline, read), threads)
@@ -66,7 +66,7 @@ public final class LongReads {
         : read.get();
   }
 
-  /** Ends; what is under way is given up. */
+  /** Stops the threads and abandons the reads in flight. */
   public void stop() {
     threads.shutdownNow();
   }

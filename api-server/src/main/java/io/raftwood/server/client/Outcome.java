@@ -2,11 +2,9 @@ package io.raftwood.server.client;
 
 import java.util.Locale;
 
-/**
- * Every way a request can end. What each looks like on the wire is said by the outcome table alone.
- */
+/** The outcome of a request. The outcome table alone maps it to an HTTP response. */
 public enum Outcome {
-  /** The request did what it asked for. */
+  /** The request succeeded. */
   OK,
   /** There is no such record. */
   NOT_FOUND,
@@ -41,7 +39,7 @@ public enum Outcome {
   /** A parameter is given more than once; the detail names it. */
   DUPLICATE_PARAMETER,
   /**
-   * A write lacks a {@link io.raftwood.server.http.call.Guard}, and has a name that means it; the
+   * A write lacks a {@link io.raftwood.server.http.call.Guard}, and has a misspelling of it; the
    * detail names both.
    */
   MISSPELLED_GUARD,
@@ -55,13 +53,13 @@ public enum Outcome {
   NO_SUCH_NODE,
   /** The value that a change of a tree expects is not what is stored. */
   COMPARE_FAILED,
-  /** A line of the body has not the form; the detail says which, and why. */
+  /** A line of the body is malformed; the detail says which, and why. */
   MALFORMED_LINE,
   /** The commands of a batch cannot be applied as one; the detail says why. */
   NOT_ATOMIC,
   /** A call of a transaction was refused, so nothing was done; the detail says which, and why. */
   CALL_REFUSED,
-  /** As many ids of the slot table as may be are outstanding. */
+  /** The maximum number of slot table ids is outstanding. */
   NO_FREE_ID,
 
   /** The id of the slot table that was drawn is outstanding already. */
@@ -79,7 +77,7 @@ public enum Outcome {
   /** The change of nodes, placement or leadership cannot be made; the detail says why. */
   CHANGE_REFUSED,
 
-  /** Another change of the same groups is under way; the detail names one. */
+  /** Another change of the same groups is in progress; the detail names one. */
   CHANGE_UNDER_WAY,
 
   /** The cluster has no node of that name. */
@@ -91,7 +89,7 @@ public enum Outcome {
   /** No logger of that name, or below it, has been used. */
   NO_SUCH_LOGGER,
 
-  /** There is a user of that name. */
+  /** A user of that name already exists. */
   USER_EXISTS,
 
   /** There is no user of that name. */
@@ -100,10 +98,10 @@ public enum Outcome {
   /** The first user must be an admin. */
   FIRST_NOT_ADMIN,
 
-  /** Nobody would be an admin any more. */
+  /** The change would leave no admin. */
   LAST_ADMIN,
 
-  /** As many users as may be are there. */
+  /** The maximum number of users is reached. */
   TOO_MANY_USERS,
 
   /** The view of a backup is not open any more. */
@@ -112,13 +110,13 @@ public enum Outcome {
   /** The cluster holds something already: nothing is restored into it. */
   NOT_EMPTY,
 
-  /** That restore is not under way. */
+  /** That restore is not in progress. */
   NO_SUCH_RESTORE,
 
-  /** The changes behind a cursor are not to be had any more; the detail says why. */
+  /** The changes after a cursor are no longer available; the detail says why. */
   GONE,
 
-  /** As many requests as may be watch already; the detail says whose. */
+  /** The watcher limit is reached; the detail says whether the node's or the user's. */
   TOO_MANY_WATCHERS,
 
   /** No name and password, or wrong ones. */
@@ -138,11 +136,11 @@ public enum Outcome {
 
   /** The body is over the limit. */
   BODY_TOO_LARGE,
-  /** No leader or no quorum answered: nothing was done. */
+  /** No leader or no quorum was reachable: nothing was done. */
   NO_QUORUM,
   /** A bound of the node was hit: nothing was done. */
   OVERLOADED,
-  /** The group's disks have no room for more data: nothing was done. */
+  /** The group's disks have no free space for more data: nothing was done. */
   DISK_FULL,
   /** The cluster's feature level is too low: nothing was done; the detail says what is missing. */
   LEVEL_TOO_LOW,

@@ -14,7 +14,6 @@ public final class RequestRefusedException extends RuntimeException {
     this.detail = detail;
   }
 
-  /** Why. */
   public Outcome outcome() {
     return outcome;
   }

@@ -4,11 +4,11 @@ import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
- * What one request holds of the node's account while it is carried out: its encoded command, what
- * it has collected for its reply. Thread-safe.
+ * One request's share of the node's memory account while it executes: its encoded command, and the
+ * data collected for its reply. Thread-safe.
  */
 public final class Reservation {
-  /** Up to here the memory is not worth counting. */
+  /** Reservations up to this size are not charged. */
   private static final int FREE_BYTES = 16 << 10;
 
   private final ByteBudget account;
@@ -21,7 +21,7 @@ public final class Reservation {
     this.account = budget.account();
   }
 
-  /** Takes {@code bytes} more; false if they are not there, and then nothing is taken. */
+  /** Reserves {@code bytes} more; if they are not available, reserves nothing and returns false. */
   public synchronized boolean tryAdd(long bytes) {
     long whole = wanted + bytes;
     if (whole > FREE_BYTES) {
@@ -35,9 +35,9 @@ public final class Reservation {
   }
 
   /**
-   * Takes {@code bytes} more.
+   * Reserves {@code bytes} more.
    *
-   * @throws OverloadedException when they are not there
+   * @throws OverloadedException when they are not available
    */
   public void add(long bytes) {
     if (!tryAdd(bytes)) {
@@ -45,21 +45,21 @@ public final class Reservation {
     }
   }
 
-  /** As {@link #add}, for the copy of a body of {@code length} bytes; a short one is free. */
+  /** Like {@link #add}, for the copy of a body of {@code length} bytes; a small one is free. */
   public void addCopy(int length) {
     if (length > ByteBudget.SHORT_BYTES) {
       add(MemoryMeter.footprint(length));
     }
   }
 
-  /** Gives back everything; it may be used again. */
+  /** Releases everything; the reservation can be reused. */
   public synchronized void release() {
     account.release(held);
     held = 0;
     wanted = 0;
   }
 
-  /** Gives back everything, and grants no more: nobody waits for what is still at work. */
+  /** Releases everything and grants no more: work that is still running has no client left. */
   public synchronized void close() {
     release();
     closed = true;

@@ -15,7 +15,7 @@ import org.slf4j.MDC;
  * The newest slow requests of a process. Thread-safe; only slow requests take its lock.
  *
  * <p>Each is kept, up to {@value #CAPACITY}; at most one in a second is also logged, without its
- * target: keys are the users'.
+ * target: keys are user data.
  */
 public final class SlowLog {
   /** Requests that are kept. */
@@ -35,7 +35,7 @@ public final class SlowLog {
   private long silent;
 
   /**
-   * Takes requests of {@code threshold} and more for slow.
+   * Requests that take {@code threshold} or longer are slow.
    *
    * @param nanoClock as {@link System#nanoTime}
    */
@@ -50,7 +50,6 @@ public final class SlowLog {
     return nanos >= thresholdNanos;
   }
 
-  /** From which time on a request is slow. */
   public Duration threshold() {
     return Duration.ofNanos(thresholdNanos);
   }
@@ -85,12 +84,12 @@ public final class SlowLog {
     }
   }
 
-  /** Those that are kept, the newest first. */
+  /** A copy of the retained requests. */
   public synchronized List<SlowRequest> newestFirst() {
     return new ArrayList<>(newestFirst);
   }
 
-  /** How many there were since the process began. */
+  /** The number of slow requests since the process started. */
   public synchronized long total() {
     return total;
   }

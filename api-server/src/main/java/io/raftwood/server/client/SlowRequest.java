@@ -3,16 +3,16 @@ package io.raftwood.server.client;
 import java.time.Instant;
 
 /**
- * A request that took long.
+ * An entry of the slow log.
  *
- * @param id by which the answer and the log name it
+ * @param id by which the response and the log name it
  * @param began when its headers were complete
  * @param operation its name in metrics
  * @param target path and query as they came, cut off after {@value #TARGET_LENGTH_MAX} characters
  * @param client address of the other end of the connection
  * @param outcome the outcome's token
- * @param replyMillis from {@code began} until the answer was known
- * @param totalMillis from {@code began} until the client had taken the answer
+ * @param replyMillis from {@code began} until the response was known
+ * @param totalMillis from {@code began} until the client had read the response
  */
 public record SlowRequest(
     String id,

@@ -14,9 +14,9 @@ import javax.net.ssl.SSLSession;
  */
 public record Authentication(boolean on, Supplier<Users> users, CredentialCheck check) {
   /**
-   * Who uses a connection on which passwords are not sent with each request.
+   * The user of a connection whose protocol does not send a password with each request.
    *
-   * @param session of its TLS, if any; looked up when the client has asked for something
+   * @param session the TLS session, if any; looked up once the client has sent a request
    */
   public ConnectionUser userOf(InetSocketAddress client, Supplier<Optional<SSLSession>> session) {
     return new ConnectionUser(on, users, check, ClientNetwork.of(client), session);

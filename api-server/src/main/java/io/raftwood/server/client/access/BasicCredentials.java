@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * What an {@code Authorization} header of the scheme Basic holds.
+ * The credentials in a Basic {@code Authorization} header.
  *
  * @param name the user's name, one character for each byte
  * @param password its bytes
@@ -16,7 +16,7 @@ public record BasicCredentials(String name, Bytes password) {
   private static final String SCHEME = "basic ";
   private static final int LENGTH_MAX = 1024;
 
-  /** The header that says so; {@code name} has no colon. */
+  /** The header for these credentials; {@code name} has no colon. */
   static String header(String name, Bytes password) {
     // A longer password is not copied: this much already makes a header that parse rejects.
     Bytes kept = password.slice(0, Math.min(password.length(), LENGTH_MAX));
@@ -50,7 +50,7 @@ public record BasicCredentials(String name, Bytes password) {
             Bytes.wrap(Arrays.copyOfRange(pair, colon + 1, pair.length))));
   }
 
-  /** Names nobody and nothing. */
+  /** Hides the name and the password. */
   @Override
   public String toString() {
     return "BasicCredentials[...]";

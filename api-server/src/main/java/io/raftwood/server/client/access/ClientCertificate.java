@@ -9,14 +9,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * What a client has shown in its handshake, read once for a connection.
+ * A client's TLS certificate, parsed once per connection.
  *
- * @param user whom it stands for; empty if for no user, as a node's
- * @param begins when it begins to hold
- * @param ends when it ends, which the connection may outlive
+ * @param user the user that it identifies; empty if none, as for a node's certificate
+ * @param begins the start of its validity
+ * @param ends the end of its validity, which the connection may outlive
  */
 public record ClientCertificate(Optional<String> user, Instant begins, Instant ends) {
-  /** That of the client of {@code session}, if it has shown one. */
+  /** The client certificate of {@code session}, if one was presented. */
   public static Optional<ClientCertificate> shown(SSLSession session) {
     try {
       Certificate first = session.getPeerCertificates()[0];
@@ -31,7 +31,7 @@ public record ClientCertificate(Optional<String> user, Instant begins, Instant e
     }
   }
 
-  /** The user, as long as the certificate holds. */
+  /** The user, if the certificate is valid at {@code now}. */
   public Optional<String> userAt(Instant now) {
     return now.isBefore(begins) || now.isAfter(ends) ? Optional.empty() : user;
   }

@@ -5,9 +5,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 
-/** Whom limits for each client count as one. */
+/** The key of per-client limits: an IPv4 address or an IPv6 /64 prefix. */
 public final class ClientNetwork {
-  /** Whoever has an IPv6 address can take any of 2^64 that begin with the same bytes. */
+  /** An IPv6 client can use any of the 2^64 addresses with the same prefix. */
   private static final int BYTES_MAX = 8;
 
   private ClientNetwork() {}

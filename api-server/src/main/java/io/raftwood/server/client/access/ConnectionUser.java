@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
 /**
- * Who uses a connection: whoever said a name and password on it last, else whom the client's
- * certificate stands for. A user who is removed, or gets another password or other roles, has to
- * say them again, unless the certificate stands for the same user. For one thread at a time.
+ * The user of a connection: the last one to log in on it, else the user of the client certificate.
+ * A user who is removed, or whose password or roles change, has to log in again, unless the
+ * certificate identifies the same user. For one thread at a time.
  */
 public final class ConnectionUser {
   private final boolean asked;
@@ -24,10 +24,10 @@ public final class ConnectionUser {
   private Optional<ClientCertificate> certificate;
   private Optional<UserRecord> user = Optional.empty();
 
-  /** The name of the last login. It outlasts {@code user}: nobody becomes another user unasked. */
+  /** The last login's name. It outlasts {@code user}, so the identity never changes silently. */
   private Optional<String> login = Optional.empty();
 
-  /** The version of the users among whom {@code user} was found last. */
+  /** The version of the user list in which {@code user} was last found. */
   private long usersVersion = -1;
 
   private boolean readOnly;
@@ -45,7 +45,7 @@ public final class ConnectionUser {
     this.session = session;
   }
 
-  /** Whether anybody has to say who he is. */
+  /** Whether authentication is required. */
   public boolean isAsked() {
     return asked;
   }
@@ -55,7 +55,7 @@ public final class ConnectionUser {
     return current().map(UserRecord::name);
   }
 
-  /** Whether everything that is open to {@code role} is open here. */
+  /** Whether the connection has {@code role}. */
   public boolean may(Role role) {
     return (!readOnly || role == Role.READ)
         && (!asked || current().filter(known -> known.may(role)).isPresent());
@@ -66,7 +66,7 @@ public final class ConnectionUser {
     readOnly = true;
   }
 
-  /** Whether it has given up all roles but {@link Role#READ}. */
+  /** Whether the connection has given up all roles but {@link Role#READ}. */
   public boolean isReadOnly() {
     return readOnly;
   }
@@ -76,14 +76,14 @@ public final class ConnectionUser {
     return !asked || current().isPresent();
   }
 
-  /** Whether the client has said who it is, and this node cannot refuse it anything yet. */
+  /** Whether the client has identified itself, but this node's user list is not confirmed yet. */
   public boolean isUndecided() {
     return !users.get().confirmed() && (user.isPresent() || certificate().isPresent());
   }
 
   /**
-   * Whom {@code name} and {@code password} stand for; nobody if they are wrong. {@link #become}
-   * makes it this connection's user. Fails as {@link CredentialCheck#user(String, Bytes)}.
+   * The user with {@code name} and {@code password}; empty if they are wrong. {@link #become} makes
+   * it this connection's user. Fails as {@link CredentialCheck#user(String, Bytes)}.
    */
   public CompletableFuture<Optional<UserRecord>> find(String name, Bytes password) {
     return check.user(name, password, client);
@@ -117,7 +117,7 @@ public final class ConnectionUser {
         .flatMap(now::find);
   }
 
-  /** Not known before the handshake has ended, as it has when something is asked of us. */
+  /** Looked up lazily: the handshake is sure to be complete only once a request has arrived. */
   private Optional<ClientCertificate> certificate() {
     if (certificate == null) {
       certificate = session.get().flatMap(ClientCertificate::shown);

@@ -20,13 +20,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tells whom an {@code Authorization} header names and whether the password is right. A header that
- * was right before costs one keyed hash; any other one costs the password's own slow hash on {@link
- * PasswordWork}, an unknown user's too, so that time tells nothing; and after some wrong ones the
- * next has to wait. Thread-safe; never blocks.
+ * The password check for {@code Authorization} headers. A header that was verified before costs one
+ * keyed hash; any other costs the slow password hash on {@link PasswordWork}, even for an unknown
+ * user, so that timing reveals nothing. Repeated failures are throttled. Thread-safe; never blocks.
  */
 public final class CredentialCheck {
-  /** Right headers that are remembered; only a right one gets in. */
+  /** The capacity of the cache of verified headers. */
   private static final int REMEMBERED_MAX = 1024;
 
   private static final String MAC = "HmacSHA256";
@@ -44,9 +43,9 @@ public final class CredentialCheck {
       new ConcurrentHashMap<>();
 
   /**
-   * A header that was right.
+   * A verified header.
    *
-   * @param usersVersion of the users among whom {@code user} was found
+   * @param usersVersion the version of the user list in which {@code user} was found
    */
   private record Verified(long usersVersion, UserRecord user) {}
 
@@ -85,12 +84,12 @@ public final class CredentialCheck {
     }
   }
 
-  /** Right headers that are remembered. */
+  /** The number of cached verified headers. */
   int remembered() {
     return remembered.size();
   }
 
-  /** As {@link #user(String, Bytes)}, for a name and password that came without a header. */
+  /** Like {@link #user(String, Bytes)}, for a name and password that came without a header. */
   CompletableFuture<Optional<UserRecord>> user(String name, Bytes password, Bytes client) {
     return UserRecord.isName(name) ? user(BasicCredentials.header(name, password), client) : NOBODY;
   }
@@ -98,8 +97,8 @@ public final class CredentialCheck {
   /**
    * The user that {@code header} of {@code client} names, if the password is right. Complete on
    * return if it was right before. Fails with {@link io.raftwood.raft.failure.OverloadedException},
-   * or {@link RequestRefusedException} when too many were wrong, or when it is none of users that
-   * are not {@linkplain Users#confirmed confirmed}.
+   * or {@link RequestRefusedException} when too many were wrong, or when no user matches and the
+   * user list is not {@linkplain Users#confirmed confirmed}.
    */
   public CompletableFuture<Optional<UserRecord>> user(String header, Bytes client) {
     Users now = users.get();
@@ -134,7 +133,7 @@ public final class CredentialCheck {
     return given.isEmpty() ? NOBODY : slowly(digest, given.get(), now, client);
   }
 
-  /** Many connections begin at once with the same header: it is checked once. */
+  /** Runs the slow hash; concurrent checks of the same header share one. */
   private CompletableFuture<Optional<UserRecord>> slowly(
       Bytes digest, BasicCredentials given, Users now, Bytes client) {
     Optional<UserRecord> named = now.find(given.name());
@@ -147,8 +146,7 @@ public final class CredentialCheck {
       return other;
     }
     if (work.isFull() || tries.isFull(client)) {
-      // Before the try is noted: many that are not made would push out the memory of those that
-      // were.
+      // Reject before recording the attempt: a flood of unchecked ones would evict real ones.
       underWay.remove(digest);
       begun.completeExceptionally(PasswordWork.overloaded());
       return begun;

@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 
 /**
- * The one thread that hashes passwords: each takes 0.1 s and more, on purpose. Few may wait, so
- * that guessing can neither hold up requests nor take more than one processor. Thread-safe.
+ * The one thread that hashes passwords: each takes 0.1 s and more, on purpose. The queue is short,
+ * so that guessing can neither hold up requests nor take more than one processor. Thread-safe.
  */
 public final class PasswordWork {
   private static final int WAITING_MAX = 32;
@@ -22,17 +22,17 @@ public final class PasswordWork {
     thread = Daemons.pool("http-passwords", 1, new ArrayBlockingQueue<>(WAITING_MAX));
   }
 
-  /** Whether no more work is taken now. */
+  /** Whether the queue is full. */
   boolean isFull() {
     return thread.getQueue().remainingCapacity() == 0;
   }
 
-  /** What {@link #submit} fails with then. */
+  /** The failure of {@link #submit} when the queue is full. */
   static OverloadedException overloaded() {
     return new OverloadedException("too many password checks are queued");
   }
 
-  /** Does {@code work}; fails with {@link OverloadedException} when too much waits. */
+  /** Queues {@code work}; fails with {@link OverloadedException} when the queue is full. */
   public <T> CompletableFuture<T> submit(Supplier<T> work) {
     try {
       return CompletableFuture.supplyAsync(work, thread);
@@ -46,7 +46,7 @@ public final class PasswordWork {
     return thread.getQueue().size() + (long) thread.getActiveCount();
   }
 
-  /** Ends; what waits is given up. */
+  /** Stops the thread and abandons queued work. */
   public void stop() {
     thread.shutdownNow();
   }

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Makes guessing slow: after a few wrong passwords for a user from a client, each next one has to
- * wait longer. Other users of that client, and other clients of that user, do not wait. A program
- * that repeats one wrong password is no guesser: it is told so again without a check. Thread-safe.
+ * Login throttling: after a few wrong passwords for a user from a client, each next one has to wait
+ * longer. Other users of that client, and other clients of that user, do not wait. A program that
+ * repeats one wrong password is no guesser: it is rejected again without a check. Thread-safe.
  */
 final class WrongPasswords {
   private static final int REMEMBERED_MAX = 4096;
@@ -32,7 +32,7 @@ final class WrongPasswords {
   }
 
   /**
-   * Who tries.
+   * The client and user name of an attempt.
    *
    * @param client see {@link ClientNetwork}
    * @param user the name that is given, whether there is such a user or not
@@ -40,7 +40,7 @@ final class WrongPasswords {
   record Guesser(Bytes client, String user) {}
 
   /**
-   * What was tried in vain.
+   * The failed attempts of one guesser.
    *
    * @param next the earliest time of the next try
    */
@@ -51,7 +51,7 @@ final class WrongPasswords {
     return user.equals(known.get(digest));
   }
 
-  /** Counts a try; or says how many seconds it has to wait, and does not count it. */
+  /** Counts an attempt and returns 0, or returns the seconds to wait without counting it. */
   synchronized long begin(Guesser guesser) {
     long now = nanos.getAsLong();
     Tries before = tries.getOrDefault(guesser, new Tries(0, now));
@@ -81,7 +81,7 @@ final class WrongPasswords {
     tries.remove(guesser);
   }
 
-  /** The try could not be made. */
+  /** Takes back an attempt whose check could not run. */
   synchronized void undone(Guesser guesser) {
     tries.computeIfPresent(
         guesser, (same, counted) -> new Tries(counted.count() - 1, nanos.getAsLong()));

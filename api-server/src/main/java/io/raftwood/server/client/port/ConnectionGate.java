@@ -19,8 +19,8 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
 import org.xnio.conduits.ReadReadyHandler;
 
 /**
- * Lets in so many connections, in all and of each client, and closes further ones at once, so that
- * those that are in, and the descriptors that the store needs, stay usable. Thread-safe.
+ * The connection limiter, in total and per client. It closes excess connections at once, so that
+ * open ones keep working and the store has enough file descriptors. Thread-safe.
  */
 public final class ConnectionGate implements ChannelListener<StreamConnection> {
   private final HttpLimits limits;
@@ -32,7 +32,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
   /**
    * Hands connections to {@code inside} while there are fewer than {@code limits} say.
    *
-   * @param refused is told the reason for each that is closed at once
+   * @param refused receives the reason for each connection that is closed at once
    */
   public ConnectionGate(
       HttpLimits limits,
@@ -53,7 +53,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     admit(connection, UnaryOperator.identity());
   }
 
-  /** The way in for sockets that {@code tls} lies over; they count as the others do. */
+  /** The listener for sockets that {@code tls} wraps; they count toward the same limits. */
   ChannelListener<StreamConnection> over(TlsLayer tls) {
     return socket -> admit(socket, tls::over);
   }
@@ -77,7 +77,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     try {
       enter(socket, layer, leave);
     } catch (RuntimeException e) {
-      // As when the client has left before TLS could ask for its address.
+      // For example, the client disconnected before TLS could look up its address.
       leave.run();
       IoUtils.safeClose(socket);
     }

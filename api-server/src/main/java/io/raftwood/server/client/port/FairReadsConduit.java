@@ -21,7 +21,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
 
   private int readsLeft = READS_PER_TURN;
 
-  /** Calls of the reader that were asked for, and will come as tasks: they begin no turn. */
+  /** Requested wake-ups, which arrive as tasks and do not begin a new turn. */
   private int wakeups;
 
   /** Reads from {@code socket}. */
@@ -60,7 +60,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
     return count;
   }
 
-  /** A read that leaves room has emptied the socket: to ask again would cost a system call. */
+  /** A read that does not fill the buffer has drained the socket: another would waste a syscall. */
   private void note(long count, boolean budgetLeft) {
     if (count > 0) {
       readsLeft = budgetLeft ? 0 : readsLeft - 1;

@@ -6,9 +6,9 @@ import org.xnio.conduits.ReadReadyHandler;
 import org.xnio.conduits.StreamSourceConduit;
 
 /**
- * Wakes the reader by itself for bytes that are held above the TLS layer. That layer takes a
- * hundred such calls in a row for a fault and closes the connection, and a client that sends a
- * hundred requests at once has the reader called so often. Confined to the connection's I/O thread.
+ * Delivers the wake-ups for bytes that are buffered above the TLS layer. That layer treats a
+ * hundred consecutive wake-ups as a fault and closes the connection, and a client that pipelines a
+ * hundred requests causes that many. Confined to the connection's I/O thread.
  */
 final class HeldReadsConduit extends AbstractStreamSourceConduit<StreamSourceConduit> {
   private final ReadReadyHandler reader;

@@ -5,8 +5,8 @@ import org.xnio.conduits.ReadReadyHandler;
 import org.xnio.conduits.StreamSourceConduit;
 
 /**
- * Tells the kernel that nobody reads only when something arrives meanwhile. Undertow suspends
- * reading for as long as a request is answered, and most clients send nothing until then: two
+ * Suspends reads in the kernel only if data arrives while they are suspended. Undertow suspends
+ * reads until the response is sent, and most clients send nothing meanwhile: that would cost two
  * system calls for each request that waits for other nodes. Confined to the connection's I/O
  * thread.
  */

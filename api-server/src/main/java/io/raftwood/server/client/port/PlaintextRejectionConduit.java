@@ -8,8 +8,8 @@ import org.xnio.conduits.AbstractStreamSourceConduit;
 import org.xnio.conduits.StreamSourceConduit;
 
 /**
- * Tells a client that speaks to a port for TLS without it so: of TLS's own answer it would
- * understand nothing. Confined to the connection's I/O thread.
+ * Sends a plaintext error to a client that uses a TLS port without TLS, and would not understand a
+ * TLS alert. Confined to the connection's I/O thread.
  */
 public final class PlaintextRejectionConduit
     extends AbstractStreamSourceConduit<StreamSourceConduit> {
@@ -18,7 +18,7 @@ public final class PlaintextRejectionConduit
 
   private static final String TEXT = "this port speaks HTTPS: use https://\n";
 
-  /** The answer to a request of plain HTTP. */
+  /** The response to a request of plain HTTP. */
   public static final Bytes USE_HTTPS =
       Bytes.utf8(
           "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: "

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * What the ports of all client protocols share. Thread-safe.
+ * The context that the ports of all client protocols share. Thread-safe.
  *
  * @param budget memory for requests
  * @param replies memory for large replies that clients have not read yet

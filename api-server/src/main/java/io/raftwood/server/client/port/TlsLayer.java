@@ -19,8 +19,8 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
 import org.xnio.ssl.SslConnection;
 
 /**
- * TLS between a socket and a protocol. Signatures are made on a thread of their own, of which few
- * may wait: a burst of new connections holds up no request of those that are there. Thread-safe.
+ * The TLS layer between a socket and a protocol. Handshake signatures run on their own thread with
+ * a bounded queue, so a burst of new connections does not delay established ones. Thread-safe.
  */
 final class TlsLayer {
   private static final int WAITING_MAX = 1024;
@@ -35,8 +35,8 @@ final class TlsLayer {
   /**
    * Encrypts as {@code settings} say.
    *
-   * @param handshake how long one may take; past it the connection closes
-   * @param plainReply what a client is told that does without TLS
+   * @param handshake the handshake timeout, after which the connection closes
+   * @param plainReply sent to a client that does not use TLS
    */
   TlsLayer(HttpsSettings settings, Duration handshake, Bytes plainReply) {
     this.settings = settings;
@@ -54,7 +54,7 @@ final class TlsLayer {
                 : SslClientAuthMode.NOT_REQUESTED);
   }
 
-  /** What a client says through {@code socket}; the client has yet to greet. */
+  /** Wraps {@code socket} in TLS; the handshake has yet to happen. */
   StreamConnection over(StreamConnection socket) {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
     raw.setConduit(
@@ -77,7 +77,7 @@ final class TlsLayer {
     return connection;
   }
 
-  /** Ends; handshakes that wait are given up. */
+  /** Stops the thread and abandons queued handshakes. */
   void stop() {
     signatures.shutdownNow();
   }

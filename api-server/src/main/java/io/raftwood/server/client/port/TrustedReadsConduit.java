@@ -20,8 +20,9 @@ import org.xnio.conduits.StreamSourceConduit;
 import org.xnio.ssl.SslConnection;
 
 /**
- * Lets a client's first bytes pass only if its certificate is trusted now, which a resumed session
- * has not shown, and closes the connection when that ends. Confined to the connection's I/O thread.
+ * Passes a client's first bytes only if its certificate is still trusted, which a resumed session
+ * does not prove, and closes the connection when the trust ends. Confined to the connection's I/O
+ * thread.
  */
 final class TrustedReadsConduit extends AbstractStreamSourceConduit<StreamSourceConduit> {
   private static final Logger LOG = LoggerFactory.getLogger(TrustedReadsConduit.class);

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may do what.
+ * Access control settings.
  *
- * @param authentication whether a user's name and password are asked for
+ * @param authentication whether clients have to authenticate
  * @param iterations of the hash of new passwords
  * @param tableKey what the ids of {@code set_table} are encrypted with; absent = there are none
  * @param names under which browsers reach the node, beside its addresses and {@code localhost}
@@ -20,7 +20,7 @@ public record AccessSettings(
     Optional<RSAPublicKey> tableKey,
     Set<String> names,
     boolean firstUserConfigured) {
-  /** No passwords, no key. */
+  /** No authentication and no table key. */
   public static final AccessSettings OPEN = new AccessSettings(false, 600_000, Optional.empty());
 
   public AccessSettings {
@@ -29,7 +29,7 @@ public record AccessSettings(
     names = Set.copyOf(names);
   }
 
-  /** Without names. */
+  /** Settings without host names or a configured first user. */
   public AccessSettings(boolean authentication, int iterations, Optional<RSAPublicKey> tableKey) {
     this(authentication, iterations, tableKey, Set.of(), false);
   }

@@ -11,7 +11,7 @@ import io.raftwood.kv.KvLimits;
  * @param keyBytesMax a decoded key, 1..{@link KvLimits#KEY_BYTES_MAX}
  * @param bodyBytesMax a request body, 1..{@link KvLimits#VALUE_BYTES_MAX}
  * @param bytesInFlightMax all request bodies being held at one time, at least {@code bodyBytesMax};
- *     and, beside them, all long answers that clients have not taken
+ *     and, beside them, all large responses that clients have not read
  * @param connectionsMax open connections, 1..1,000,000; further ones are closed at once
  * @param connectionsPerAddress those from one client's address, 1..{@code connectionsMax}
  */

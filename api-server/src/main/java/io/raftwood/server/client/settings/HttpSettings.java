@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How the HTTP endpoint listens and what it allows.
+ * The settings of the HTTP server.
  *
  * @param host address to bind; a host name or an IP address
  * @param port 0..65535; 0 = any free port
  * @param ioThreads number of I/O threads, 1..256
  * @param limits sizes and counts
  * @param timeouts time limits
- * @param dialect how hustdb's requests are read and answered
+ * @param dialect the compatibility options of the hustdb API
  * @param trees what trees are created with
- * @param access who may do what
+ * @param access access control
  * @param slow requests that take this long are kept in the slow log
  * @param https the port for TLS, if there is one
- * @param watch those who watch changes
+ * @param watch the limits of watches
  */
 public record HttpSettings(
     String host,
@@ -57,43 +57,36 @@ public record HttpSettings(
         WatchSettings.DEFAULT);
   }
 
-  /** These settings with other limits. */
   public HttpSettings with(HttpLimits other) {
     return new HttpSettings(
         host, port, ioThreads, other, timeouts, dialect, trees, access, slow, https, watch);
   }
 
-  /** These settings with other time limits. */
   public HttpSettings with(HttpTimeouts other) {
     return new HttpSettings(
         host, port, ioThreads, limits, other, dialect, trees, access, slow, https, watch);
   }
 
-  /** These settings with another dialect. */
   public HttpSettings with(HustdbDialect other) {
     return new HttpSettings(
         host, port, ioThreads, limits, timeouts, other, trees, access, slow, https, watch);
   }
 
-  /** These settings with other trees. */
   public HttpSettings with(TreeSettings other) {
     return new HttpSettings(
         host, port, ioThreads, limits, timeouts, dialect, other, access, slow, https, watch);
   }
 
-  /** These settings with other rules of who may do what. */
   public HttpSettings with(AccessSettings other) {
     return new HttpSettings(
         host, port, ioThreads, limits, timeouts, dialect, trees, other, slow, https, watch);
   }
 
-  /** These settings with another idea of what is slow. */
   public HttpSettings withSlow(Duration other) {
     return new HttpSettings(
         host, port, ioThreads, limits, timeouts, dialect, trees, access, other, https, watch);
   }
 
-  /** These settings with a port for TLS. */
   public HttpSettings with(HttpsSettings other) {
     return new HttpSettings(
         host,
@@ -109,7 +102,6 @@ public record HttpSettings(
         watch);
   }
 
-  /** These settings with other watchers. */
   public HttpSettings with(WatchSettings other) {
     return new HttpSettings(
         host, port, ioThreads, limits, timeouts, dialect, trees, access, slow, https, other);

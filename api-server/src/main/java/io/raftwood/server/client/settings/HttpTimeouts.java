@@ -3,17 +3,18 @@ package io.raftwood.server.client.settings;
 import java.time.Duration;
 
 /**
- * Time limits; each between one millisecond and one day.
+ * The HTTP timeouts; each between one millisecond and one day.
  *
  * @param head from a request's first byte to the end of its headers; past it the connection closes
  * @param keepAlive how long a connection may wait for its first or next request
- * @param request from the end of the headers until the answer is known: reading the body and asking
- *     the store. Past it a request whose body is incomplete is cut off, any other is answered
+ * @param request from the end of the headers until the response is known: reading the body and
+ *     asking the store. Past it a request whose body is incomplete is cut off, any other gets an
+ *     error
  * @param stall how long a body may bring no byte at all; past it the connection closes
- * @param write from the answer being known until the client has taken it; past it the connection
+ * @param write from the response being known until the client has read it; past it the connection
  *     closes
- * @param linger how long what a client still sends is read and dropped after an answer that closes
- *     the connection, so that the client sees the answer
+ * @param linger how long what a client still sends is read and dropped after a response that closes
+ *     the connection, so that the client sees the response
  */
 public record HttpTimeouts(
     Duration head,

@@ -3,7 +3,7 @@ package io.raftwood.server.client.settings;
 import io.raftwood.tls.TlsIdentity;
 
 /**
- * The same API over TLS, on a port of its own.
+ * The settings of the HTTPS port, which serves the HTTP API over TLS.
  *
  * @param host address to bind; a host name or an IP address
  * @param port 0..65535; 0 = any free port

@@ -4,7 +4,7 @@ import io.raftwood.tree.model.Fanout;
 import java.util.Optional;
 
 /**
- * What this node's requests to trees carry when a tree may have to be created.
+ * The settings for creating trees, which this node's tree commands carry.
  *
  * @param autocreate whether insert, load, and setcas without an old value, create an unknown tree
  * @param fanout of new trees; valid

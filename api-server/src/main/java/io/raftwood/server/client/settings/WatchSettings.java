@@ -3,13 +3,13 @@ package io.raftwood.server.client.settings;
 import java.time.Duration;
 
 /**
- * Those who watch changes.
+ * The settings of the watch endpoint.
  *
- * @param watchersMax requests that watch, 1..1,000,000; further ones are refused
- * @param watchersPerUser those of one user, 1..1,000,000
- * @param progress how often a watcher without changes is told where it stands
- * @param longValuesMax bytes of changes that are on their way to all watchers; a single long value
- *     always has room
+ * @param watchersMax open watches, 1..1,000,000; further ones are refused
+ * @param watchersPerUser open watches of one user, 1..1,000,000
+ * @param progress how often an idle watcher is sent its cursor
+ * @param longValuesMax bytes of changes in flight to all watchers; a single large value may exceed
+ *     it
  */
 public record WatchSettings(
     int watchersMax, int watchersPerUser, Duration progress, long longValuesMax) {

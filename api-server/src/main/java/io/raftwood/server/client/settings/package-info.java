@@ -1,2 +1,2 @@
-/** How the HTTP endpoint listens and what it allows; checked when they are made. */
+/** The settings of the HTTP server, validated on construction. */
 package io.raftwood.server.client.settings;
