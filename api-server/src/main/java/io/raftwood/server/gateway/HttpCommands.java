@@ -27,8 +27,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * What {@code POST /redis} asks for. All of it is checked before the first command runs. Methods
- * throw {@link RequestRefusedException}.
+ * A {@code POST /redis} request. All of it is checked before the first command runs. Methods throw
+ * {@link RequestRefusedException}.
  *
  * @param revision that the key of the first command, a {@code WATCH}, is expected to have
  */
@@ -69,7 +69,7 @@ public record HttpCommands(int database, boolean readOnly, OptionalLong revision
       if (!session.user().may(Role.READ)) {
         throw new RequestRefusedException(Outcome.FORBIDDEN, Role.READ.token());
       }
-      // The WATCH itself then finds its key watched already.
+      // The WATCH command itself then finds its key already watched.
       require(
           session.transaction().watch(new Watched(database, first.get(1)), revision.getAsLong()));
     }
@@ -97,7 +97,7 @@ public record HttpCommands(int database, boolean readOnly, OptionalLong revision
         if (requests.size() == COMMANDS_MAX) {
           throw new RequestRefusedException(Outcome.TOO_LONG, "body");
         }
-        // Unlike on a socket, short requests all wait at once.
+        // Unlike on a socket, all small requests are queued at once.
         if (request.granted() == 0 && bytes > ByteBudget.SHORT_BYTES) {
           require(memory.take(request.bytes(), bytes));
           request =
@@ -120,7 +120,7 @@ public record HttpCommands(int database, boolean readOnly, OptionalLong revision
     }
   }
 
-  /** A lack of memory passes; a request that is too long stays so. */
+  /** A lack of memory is temporary; an oversized request is not. */
   private static void require(Optional<RedisReply.Error> refusal) {
     if (refusal.isPresent()) {
       boolean passing = refusal.get().code().equals("TRYAGAIN");

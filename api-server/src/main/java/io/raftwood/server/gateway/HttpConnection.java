@@ -33,10 +33,10 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   private volatile boolean leaving;
   private boolean over;
 
-  /** The length of the piece that was written last, until it has left. */
+  /** The size of the last piece written, until it has been sent. */
   private int inFlight;
 
-  /** Serves {@code call} as {@code session}; {@code ended} is told when that is over. */
+  /** Serves {@code call} as {@code session}; {@code ended} runs when the request ends. */
   HttpConnection(ApiExchange call, RedisContext context, Session session, Runnable ended) {
     this.call = call;
     this.context = context;
@@ -52,7 +52,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     return session;
   }
 
-  /** Runs {@code commands}. Others would wait while a long body is parsed on the I/O thread. */
+  /** Runs {@code commands}. A large body is parsed off the I/O thread, which it would block. */
   void start(HttpCommands commands) {
     boolean brief = commands.body().length() <= ByteBudget.SHORT_BYTES;
     CompletableFuture.supplyAsync(
