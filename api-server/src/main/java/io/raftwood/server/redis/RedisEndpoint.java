@@ -75,9 +75,8 @@ public final class RedisEndpoint {
   /**
    * Composes the endpoint; binds nothing yet.
    *
-   * @param bundles makes what neighbouring calls travel with
-   * @param node what it says as a Sentinel
-   * @param registry gets its metrics
+   * @param bundles creates the bundles that batch consecutive requests
+   * @param node the node's state, for Sentinel, {@code INFO} and {@code SELECT}
    */
   public RedisEndpoint(
       RedisSettings settings,
@@ -149,12 +148,10 @@ public final class RedisEndpoint {
     throw LocalCommand.refused("NOTBUSY", "No scripts in execution right now.");
   }
 
-  /** What its connections share. */
   public RedisContext context() {
     return context;
   }
 
-  /** Its open connections. */
   public ClientRegistry clients() {
     return clients;
   }
@@ -174,7 +171,7 @@ public final class RedisEndpoint {
     }
   }
 
-  /** Each port has as many connections as HTTP. */
+  /** Each port has its own gate, with the connection limits of HTTP. */
   private ConnectionGate newGate() {
     return new ConnectionGate(
         context.shared().settings().limits(), this::open, context.metrics()::connectionRefused);
@@ -224,8 +221,8 @@ public final class RedisEndpoint {
   }
 
   /**
-   * Stops: no new connections; calls under way are answered, for at most {@code grace}; then
-   * everything closes. Blocks.
+   * Stops: no new connections; requests in flight get their replies, for at most {@code grace};
+   * then everything closes. Blocks.
    */
   public void stop(Duration grace) throws InterruptedException {
     plain.ifPresent(ClientPorts.Port::close);

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * How clients of Redis reach the node.
+ * Settings of the Redis ports.
  *
  * @param host address to bind; a host name or an IP address
  * @param port 0..65535; 0 = any free port; absent = none

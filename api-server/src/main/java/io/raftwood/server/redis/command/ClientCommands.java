@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** {@code CLIENT}: what a connection is called, and which there are. */
+/** {@code CLIENT}: names, lists, kills and unblocks connections. */
 public final class ClientCommands {
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
-  /** Each of thousands of connections keeps three such texts. */
+  /** Small, because each of thousands of connections keeps three such names. */
   private static final int NAME_BYTES_MAX = 1024;
 
   private final Supplier<Collection<Session>> sessions;
@@ -42,7 +42,7 @@ public final class ClientCommands {
         LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
         LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
         LocalCommand.of("client|getredir", 2, (session, arguments) -> out -> out.number(-1)),
-        // There is nothing that would be thrown out, and no order of use.
+        // No-ops: clients are never evicted, and keys have no LRU order.
         LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
         LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK),
         LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
@@ -70,7 +70,7 @@ public final class ClientCommands {
     return OK;
   }
 
-  /** Names stand in {@code CLIENT LIST}, between spaces. */
+  /** Rejects spaces and special characters: {@code CLIENT LIST} separates fields by spaces. */
   static String checkedName(Bytes name) {
     return checked(name, "Client names");
   }

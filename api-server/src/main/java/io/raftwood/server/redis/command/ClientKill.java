@@ -53,7 +53,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
             .toList();
     for (Session each : found) {
       if (each.id() == caller.id()) {
-        // It gets its reply first.
+        // The caller gets its reply before its connection closes.
         caller.end();
       } else if (!caller.isScratch()) {
         close.accept(each);
@@ -63,7 +63,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
   }
 
   private static Predicate<Session> filter(String name, Bytes value, Session caller) {
-    // What this cuts or replaces is no address and no user's name, before or after.
+    // A value that this truncates or alters matches no address or user name either way.
     String text = UnknownCommand.shown(value);
     return switch (name) {
       case "addr" -> each -> Session.text(each.client()).equals(text);

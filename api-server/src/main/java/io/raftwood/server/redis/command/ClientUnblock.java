@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * {@code CLIENT UNBLOCK id [TIMEOUT | ERROR]}. A client of another user takes the role {@code
- * admin}.
+ * {@code CLIENT UNBLOCK id [TIMEOUT | ERROR]}. Unblocking another user's client needs the role
+ * {@code admin}.
  *
  * @param sessions all connections of this node
  */

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * {@code COMMAND}: which commands there are, and where their keys stand. There is no {@code COMMAND
- * DOCS}: where it is refused, {@code redis-cli} shows the help that it brings along.
+ * {@code COMMAND}: the list of commands and the positions of their keys. There is no {@code COMMAND
+ * DOCS}: where it is refused, {@code redis-cli} shows its built-in help.
  */
 public final class CommandList {
   private final Map<String, CommandSignature> forms = new TreeMap<>();
 
-  /** A transaction may ask for it thousands of times. */
+  /** The full list, encoded once: a transaction may request it thousands of times. */
   private final Reply everything;
 
   private CommandList(Collection<CommandSignature> forms) {
@@ -36,7 +36,7 @@ public final class CommandList {
     everything = ReplyWriter.constant(this::writeAll);
   }
 
-  /** The command, which tells {@code forms} and itself. */
+  /** Creates the command, which lists {@code forms} and itself. */
   public static LocalCommand command(List<CommandSignature> forms) {
     List<CommandSignature> all = new ArrayList<>(forms);
     all.add(LocalCommand.form("command", -1));
@@ -156,7 +156,7 @@ public final class CommandList {
     return form.keyCount() == CommandSignature.AFTER_STREAMS ? StreamRead.parse(call).keys() : keys;
   }
 
-  /** The keys behind their number, which {@code arguments} begin with. */
+  /** The keys in {@code arguments}, which begin with the number of keys. */
   private static List<Bytes> counted(List<Bytes> arguments) {
     long count = RedisNumbers.whole(arguments.get(0)).orElse(-1);
     if (count < 0 || count >= arguments.size()) {
@@ -165,7 +165,7 @@ public final class CommandList {
     return arguments.subList(1, 1 + (int) count);
   }
 
-  /** The fields of Redis 7; what nobody has asked for is empty. */
+  /** Writes the ten fields of Redis 7; the last four, which no client needs, are empty. */
   private static void write(CommandSignature form, ReplyWriter out) {
     out.array(10);
     out.bulk(form.name());
@@ -176,7 +176,7 @@ public final class CommandList {
       out.status(form.writes() ? "write" : "readonly");
     }
     if (movable) {
-      // Then clients ask COMMAND GETKEYS.
+      // This flag makes clients call COMMAND GETKEYS.
       out.status("movablekeys");
     }
     out.number(form.firstKey());

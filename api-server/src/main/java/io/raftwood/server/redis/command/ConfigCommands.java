@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** {@code CONFIG}: what programs look up. Nothing can be changed by it. */
+/** {@code CONFIG}: the settings that client programs look up. It changes nothing. */
 record ConfigCommands(NodeView node) {
   /** A pattern takes a hundred times the memory of its text. */
   private static final int PATTERNS_BYTES_MAX = 16 << 10;
 
   private static final String NOTIFY = "notify-keyspace-events";
 
-  /** Everything else has no counterpart here. */
+  /** The settings with fixed values; most of Redis' others have no counterpart here. */
   private static final Map<String, String> SETTINGS =
       Map.of(
           "appendfsync", "always",

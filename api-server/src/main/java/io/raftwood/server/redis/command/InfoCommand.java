@@ -39,7 +39,6 @@ public final class InfoCommand {
     this.statistics = statistics;
   }
 
-  /** The command of a build of {@code version}; {@code sessions} are all connections. */
   public static KeyspaceInfo.Sections command(
       String version,
       Supplier<Collection<Session>> sessions,

@@ -31,13 +31,13 @@ public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node
   private static final long WAIT_SECONDS = 2;
   private static final Set<String> WANTED_BY = Set.of("keyspace", "all", "default", "everything");
 
-  /** Makes the reply of this node's own sections and {@code more}. */
+  /** Builds the reply from this node's own sections and {@code more}. */
   @FunctionalInterface
   public interface Sections {
     Reply reply(Session session, List<Bytes> arguments, Map<String, String> more);
   }
 
-  /** {@code info} for a transaction, which cannot wait. */
+  /** {@code info} without the keyspace section, for a transaction, which cannot wait. */
   static LocalCommand without(LocalCommand info) {
     Sections sections = ((KeyspaceInfo) info.body()).sections();
     return LocalCommand.of(
@@ -62,7 +62,7 @@ public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node
         .thenApplyAsync(more -> sections.reply(session, arguments, more), session.executor());
   }
 
-  /** Clients expect a second field, so one that was not counted says so. */
+  /** Clients expect the field {@code expires}, so it is "unknown" if it was not counted. */
   private static String lines(List<RedisReply> sizes) {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < sizes.size(); i += 2) {

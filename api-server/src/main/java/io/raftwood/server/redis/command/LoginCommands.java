@@ -24,9 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** {@code HELLO AUTH ACL}: which protocol, and who. */
+/** {@code HELLO AUTH ACL}: protocol negotiation and authentication. */
 public final class LoginCommands {
-  /** What the commands are called. */
+  /** The commands that can log a client in. */
   public static final Set<String> NAMES = Set.of("hello", "auth");
 
   private static final RedisReply.Error WRONG =
@@ -52,7 +52,7 @@ public final class LoginCommands {
   private record HelloArguments(int version, Optional<Login> login, Optional<String> name) {}
 
   private record Login(String user, Bytes password) {
-    /** A name that is cut or changed here is no user's, before or after. */
+    /** A name that is truncated or altered here matches no user either way. */
     static Login of(Bytes user, Bytes password) {
       return new Login(UnknownCommand.shown(user), password);
     }
@@ -153,7 +153,7 @@ public final class LoginCommands {
     };
   }
 
-  /** The store of users answers on a thread of its own if a password has to be hashed. */
+  /** The user store completes on a thread of its own if a password has to be hashed. */
   private static CompletableFuture<Reply> logIn(
       Session session, Login login, Function<ConnectionUser, Reply> then) {
     ConnectionUser user = session.user();

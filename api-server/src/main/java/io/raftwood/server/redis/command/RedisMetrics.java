@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Counters of the port. Labels are bounded: commands that there are, outcomes, never keys. */
+/** Metrics of the Redis ports. Labels are bounded: known commands and outcomes, never keys. */
 public final class RedisMetrics {
   /** The label of requests that name no command. */
   static final String UNKNOWN = "unknown";
@@ -25,17 +25,12 @@ public final class RedisMetrics {
   private final Statistics statistics;
   private final SlowCommands slow = new SlowCommands();
 
-  /** By command: each call would else look them up twice, by lists of labels. */
+  /** Cached by command: otherwise each request would cost two lookups by label list. */
   private final Map<String, Points> succeeded = new ConcurrentHashMap<>();
 
   private record Points(CounterDataPoint calls, DistributionDataPoint durations) {}
 
-  /**
-   * Registers in {@code registry}.
-   *
-   * @param connections that are open
-   * @param expiredKeys that this node has purged
-   */
+  /** Registers the metrics; {@code expiredKeys} counts the keys that this node has purged. */
   public RedisMetrics(
       PrometheusRegistry registry, LongSupplier connections, LongSupplier expiredKeys) {
     this.connections = connections;
@@ -89,12 +84,11 @@ public final class RedisMetrics {
     return slow;
   }
 
-  /** Open connections. */
   public long connections() {
     return connections.getAsLong();
   }
 
-  /** Counts a command; an empty name is that of none. */
+  /** Counts a command; its name is empty if it is unknown. */
   public void replied(String command, String outcome, long nanos) {
     Points points =
         outcome.equals(Outcome.OK.token())

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * What clients ask a Sentinel to find the master. Every node is one, so the master is the node that
- * was asked, under the address by which the client has reached it. A node that is not ready names
- * none, and the client asks the next one.
+ * {@code SENTINEL}: master discovery. Every node is a master, so it names itself, by the address at
+ * which the client has reached it. A node that is not ready names none, and the client tries the
+ * next one.
  */
 public final class SentinelCommands {
   private static final Reply NONE = out -> out.array(0);
 
-  /** The connection keeps the name. */
+  /** Bounded, because the connection keeps the master's name. */
   private static final int NAME_BYTES_MAX = 256;
 
   private final BooleanSupplier ready;
@@ -32,9 +32,7 @@ public final class SentinelCommands {
     this.ready = ready;
   }
 
-  /**
-   * The command; a list of masters calls ours {@code master}, questions may name it as they like.
-   */
+  /** Creates the command; clients may call the master by any name. */
   public static LocalCommand command(BooleanSupplier ready) {
     SentinelCommands commands = new SentinelCommands(ready);
     return Subcommands.of(
@@ -101,7 +99,7 @@ public final class SentinelCommands {
         });
   }
 
-  /** Tells a listener that this node is the master, if there is a reason to. */
+  /** Announces this node as the master to a subscriber, if an announcement is due. */
   public static void announce(Session session, NodeView view, ReplyWriter out) {
     Subscriptions own = session.subscriptions();
     List<Topic> topics = SentinelAnnouncements.TOPICS.stream().filter(own::has).toList();

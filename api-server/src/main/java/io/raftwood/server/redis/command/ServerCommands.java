@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** What clients ask and say when they connect, and what has one answer here. */
+/** Connection and server commands, such as {@code PING}, {@code SELECT} and {@code ROLE}. */
 public final class ServerCommands {
   /** The version whose commands and errors are followed. Some clients refuse older ones. */
   static final String REDIS_VERSION = "7.0.15";
@@ -32,15 +32,15 @@ public final class ServerCommands {
         LocalCommand.of("select", 2, (session, arguments) -> select(node, session, arguments)),
         LocalCommand.of("time", 1, ServerCommands::time),
         LocalCommand.of("role", 1, ServerCommands::role),
-        // Any node answers everything, so there is nothing to change.
+        // No-ops: every node serves all requests.
         LocalCommand.of("readonly", 1, (session, arguments) -> OK),
         LocalCommand.of("readwrite", 1, (session, arguments) -> OK),
         new ConfigCommands(node).command());
   }
 
   /**
-   * How a web page's request looks here: its browser was talked into sending it to this port. Its
-   * body could hold commands.
+   * Closes the connection on an HTTP request: a web page may have tricked a browser into sending it
+   * to this port, with commands in its body.
    */
   public static List<LocalCommand> ofWebPages() {
     return List.of(
@@ -86,8 +86,8 @@ public final class ServerCommands {
   }
 
   /**
-   * A write that was answered is on a majority of up to three voters: on one replica beside the
-   * leader, unless the node is alone. So there is nothing to wait for, and no more is promised.
+   * {@code WAIT}. An acknowledged write is on a majority of up to three voters: on one replica
+   * besides the leader, unless the node is alone. So there is nothing to wait for or to promise.
    */
   private static Reply replicas(NodeView node, List<Bytes> arguments) {
     if (RedisNumbers.whole(arguments.get(1)).isEmpty()) {

@@ -58,7 +58,7 @@ public final class SlowCommands {
     }
   }
 
-  /** Keeps {@code call}, which has just been answered after {@code nanos}. */
+  /** Records {@code call}, whose reply took {@code nanos}. */
   public synchronized void add(Session session, ParsedRequest call, long nanos) {
     if (call.name().isEmpty()) {
       return;

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public final class Statistics {
   private static final double MICROS_PER_SECOND = 1e6;
 
-  /** Scripts can make up codes: so many are counted by name, and only such as fit into a line. */
+  /** Scripts can invent error codes: only this many, and only short ones, are counted by name. */
   private static final int ERROR_CODES_MAX = 128;
 
   private static final Pattern ERROR_CODE = Pattern.compile("[\\w-]{1,32}");
@@ -38,7 +38,6 @@ public final class Statistics {
   private final LongAdder errors = new LongAdder();
   private final Map<String, LongAdder> errorsByCode = new ConcurrentSkipListMap<>();
 
-  /** Reads the {@code durations} of commands and the count of {@code expiredKeys}. */
   Statistics(Histogram durations, LongSupplier expiredKeys) {
     this.expiredKeys = expiredKeys;
     this.durations = durations;
@@ -64,7 +63,6 @@ public final class Statistics {
     outputBytes.add(bytes);
   }
 
-  /** Counts an error reply. */
   public void error(String code) {
     errors.increment();
     LongAdder count = errorsByCode.get(code);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** A command whose second word says what it does. Immutable. */
+/** A command that dispatches on its first argument. Immutable. */
 public final class Subcommands implements LocalCommand.Body {
   private final String name;
   private final Map<String, LocalCommand> all = new TreeMap<>();

@@ -31,10 +31,10 @@ import java.util.concurrent.TimeUnit;
  * {@code SUBSCRIBE PSUBSCRIBE SSUBSCRIBE}, their opposites, and {@code RESET}. The channels of
  * Sentinel are the node's own: they need neither a user, nor a majority, nor a feature level.
  *
- * @param patience how long a command waits for the groups
+ * @param patience the timeout of a command's requests to the groups
  */
 public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience) {
-  /** For Sentinel's channels: each name has a reply of its own, which is longer than the name. */
+  /** The limit for clients without read access: each name gets a reply larger than itself. */
   private static final int FEW_NAMES = 64;
 
   /** How long {@code *} waits for the groups. */
@@ -119,7 +119,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
         .thenApply(done -> confirmations);
   }
 
-  /** Whether {@code PUBLISH} reaches it. */
+  /** Whether {@code PUBLISH} reaches {@code topic}. */
   private static boolean isShared(Topic topic) {
     return topic.name().equals(SentinelAnnouncements.EVERYTHING)
         || !SentinelAnnouncements.isOfSentinel(topic);

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TransactionCommands {
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
-  /** Most bytes of the replies to commands about the connection or the node. */
+  /** The limit on a transaction's replies to commands about the connection or the node. */
   private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
 
   private final TransactionRunner caller;
@@ -42,7 +42,7 @@ public final class TransactionCommands {
     this.statistics = statistics;
   }
 
-  /** The commands; {@code caller} has carried out what they put off. */
+  /** Creates the commands; {@code caller} executes the queued requests. */
   public static List<LocalCommand> all(TransactionRunner caller, Statistics statistics) {
     TransactionCommands commands = new TransactionCommands(caller, statistics);
     return List.of(
@@ -75,7 +75,7 @@ public final class TransactionCommands {
     return session.transaction().end();
   }
 
-  /** Within a transaction it comes when all is over: then there is nothing to do. */
+  /** Queued in a transaction, {@code UNWATCH} runs after its end, and has nothing to do. */
   private static Reply unwatch(Session session, List<Bytes> arguments) {
     session.transaction().end();
     return OK;
@@ -125,7 +125,7 @@ public final class TransactionCommands {
     List<ParsedRequest> calls = resolve(session.scratch(), ended.calls());
     reserve(session, calls);
     List<ParsedRequest> ofData = calls.stream().filter(call -> call.data().isPresent()).toList();
-    // The user may have lost a role since.
+    // The user may have lost a role since the requests were queued.
     ofData.forEach(call -> Refusals.requireData(session.user(), call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
       return CompletableFuture.completedFuture(replies(session, calls, List.of()));
@@ -141,7 +141,7 @@ public final class TransactionCommands {
   }
 
   /**
-   * Each call as it is run: for the database that is selected at its place, and without waiting.
+   * Binds each request to the database selected at its position, and to a form that never waits.
    */
   private static List<ParsedRequest> resolve(Session scratch, List<ParsedRequest> calls) {
     List<ParsedRequest> resolved = new ArrayList<>(calls.size());
@@ -156,7 +156,7 @@ public final class TransactionCommands {
     return resolved;
   }
 
-  /** Decided once: should the feature level rise meanwhile, the reply still says what was done. */
+  /** Decides a {@code SELECT} once, so that its reply stays true if the feature level rises. */
   private static LocalCommand decideSelect(Session scratch, ParsedRequest call) {
     try {
       Reply reply = call.own().orElseThrow().run(scratch, call.request().arguments()).join();
@@ -173,7 +173,7 @@ public final class TransactionCommands {
     }
   }
 
-  /** Finds the memory for a transaction and its replies, or refuses it before anything is done. */
+  /** Reserves memory for a transaction and its replies, or rejects it before execution. */
   private void reserve(Session session, List<ParsedRequest> calls) {
     long own = ownReplyBytes(session.scratch(), calls);
     boolean mixed =
@@ -195,7 +195,7 @@ public final class TransactionCommands {
         .sum();
   }
 
-  /** A few bytes can ask for long replies, and only trying them tells how long. */
+  /** Small requests can have large replies, whose size only a trial run reveals. */
   private static long ownReplyBytes(Session scratch, List<ParsedRequest> calls) {
     long bytes = 0;
     for (ParsedRequest call : calls) {
@@ -216,8 +216,8 @@ public final class TransactionCommands {
   }
 
   /**
-   * The replies to all calls. Those about the connection are carried out only here, on its thread:
-   * they have nothing to do with the data.
+   * The replies to all requests. Connection commands are executed only here, on the connection's
+   * thread: they do not touch data.
    */
   private Reply replies(Session session, List<ParsedRequest> calls, List<RedisReply> ofData) {
     return out -> {
@@ -237,7 +237,7 @@ public final class TransactionCommands {
     };
   }
 
-  /** Only commands that are not put off have to be waited for. */
+  /** The join does not block: commands that can be queued complete at once. */
   private static void replyOwn(Session session, ParsedRequest call, ReplyWriter out) {
     try {
       call.own().orElseThrow().run(session, call.request().arguments()).join().writeTo(out);

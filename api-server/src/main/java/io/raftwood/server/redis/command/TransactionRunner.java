@@ -10,11 +10,11 @@ import io.raftwood.server.redis.session.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Has the store carry out transactions for commands of a connection. */
+/** Executes the transactions of a connection's commands on the store. */
 public record TransactionRunner(RedisStore store, SharedContext shared) {
   /**
-   * What the store answers; the future fails with a {@link RedisSyntaxException} if that is an
-   * error. It completes as that of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
+   * The store's reply; the future fails with a {@link RedisSyntaxException} if that is an error. It
+   * completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     return store

@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The blocking calls of one connection: the one that waits, and the receipts of replies that have
- * not left yet. Confined to the connection's I/O thread.
+ * The blocking requests of one connection: the one that waits, and the receipts of unsent replies.
+ * Confined to the connection's I/O thread.
  */
 public final class BlockingRequests {
   private final RedisContext context;
@@ -37,10 +37,10 @@ public final class BlockingRequests {
   private boolean stopped;
   private boolean closed;
 
-  /** When a call last stopped waiting by its own wish. */
+  /** When a blocking request last ended the wait that its client asked for. */
   private OptionalLong waitEndNanos = OptionalLong.empty();
 
-  /** A reply that has left once the connection has sent {@code endBytes} in all. */
+  /** The receipt of a reply that is sent once the connection has sent {@code endBytes} in all. */
   private record Unsent(BlockingReply.Receipt receipt, long endBytes) {}
 
   BlockingRequests(RedisContext context, Session session, ReplyWriter out) {
@@ -49,17 +49,17 @@ public final class BlockingRequests {
     this.out = out;
   }
 
-  /** Sets how it finds out whether the client has closed the connection. */
+  /** Sets the check for whether the client has closed the connection. */
   public void noticeClosingBy(BooleanSupplier closing) {
     gone = closing;
   }
 
-  /** Whether a call is under way. */
+  /** Whether a blocking request is in flight. */
   public boolean isWaiting() {
     return waiting.isPresent();
   }
 
-  /** Begins {@code call}; {@link #end} has to follow its completion. */
+  /** Starts {@code request}; {@link #end} has to follow its completion. */
   CompletableFuture<BlockingReply> start(ParsedRequest request) {
     BlockingCall call = BlockingCall.of(request.data().orElseThrow()).orElseThrow();
     session.memory().work().add(Awaited.bytes(call.awaited()));
@@ -85,7 +85,7 @@ public final class BlockingRequests {
     }
     if (session.transaction().watchesAbsence()
         && response.get().reply().filter(reply -> !reply.equals(RedisReply.NO_ARRAY)).isPresent()) {
-      // It may have taken all of a watched key that came after WATCH.
+      // The pop may have emptied a watched key that was created after WATCH.
       session.transaction().noteChange();
     }
     response.get().reply().ifPresentOrElse(write, session::end);
@@ -100,14 +100,14 @@ public final class BlockingRequests {
     }
   }
 
-  /** {@code request} without the time that it, or one before it, has waited by its own wish. */
+  /** {@code request} without the time that it, or a predecessor, has spent blocked on purpose. */
   ParsedRequest withoutWait(ParsedRequest request) {
     return waitEndNanos.isPresent() && request.begunNanos() - waitEndNanos.getAsLong() < 0
         ? request.begunAt(waitEndNanos.getAsLong())
         : request;
   }
 
-  /** So many more bytes were written to the socket. */
+  /** Counts {@code bytes} written to the socket, and confirms the receipts of sent replies. */
   public void sent(long bytes) {
     sentBytes += bytes;
     while (!unsent.isEmpty() && unsent.element().endBytes() <= sentBytes) {
@@ -131,13 +131,13 @@ public final class BlockingRequests {
     }
   }
 
-  /** No call waits any more: the client has gone, or the node stops. */
+  /** Ends the current wait and all later ones: the client has gone, or the node is stopping. */
   public void stop() {
     stopped = true;
     session.blockedCall().ifPresent(BlockedCall::stop);
   }
 
-  /** The connection is closed. */
+  /** Stops waiting, and puts back the elements of unsent replies. */
   public void close() {
     closed = true;
     stop();

@@ -6,7 +6,7 @@ import io.raftwood.server.redis.session.Session;
 public interface ClientConnection {
   Session session();
 
-  /** Closes the connection once its requests are answered; from any thread. */
+  /** Closes the connection once its requests have their replies; from any thread. */
   void leave();
 
   /** Closes the connection; from any thread. */

@@ -1,28 +1,28 @@
 package io.raftwood.server.redis.connection;
 
 /**
- * How much may wait of one connection: little, if there are thousands, so that clients that send
- * much and take no replies cannot fill the heap together. Calls take many times the bytes that they
- * arrive in.
+ * A connection's share of the memory for queued requests and replies. It is small with thousands of
+ * connections, so that clients that send much and read nothing cannot fill the heap together.
+ * Parsed requests take many times their size on the wire.
  *
- * @param connections how many there are now
+ * @param connections the current number
  */
 public record ConnectionQuota(long connections) {
   private static final int CALLS_BYTES = 16 << 20;
   private static final int REPLIES_BYTES = 64 << 20;
   private static final int LEAST_BYTES = 4 << 10;
 
-  /** Nothing more is read from the client while so much of it waits. */
+  /** Reading from the client pauses while this many bytes of requests are queued. */
   public int callBytes() {
     return even(CALLS_BYTES);
   }
 
-  /** Nothing more is carried out while so much waits for the client. */
+  /** Execution pauses while this many bytes of replies are unsent. */
   public int replyBytes() {
     return even(REPLIES_BYTES);
   }
 
-  /** So much is read at once. */
+  /** The size of one read from the socket. */
   public int inputBytes() {
     return callBytes() / 4;
   }

@@ -60,7 +60,7 @@ final class DataRequests {
     next.run();
   }
 
-  /** Runs {@code first}, and those of its successors that can go with it. */
+  /** Runs {@code first}, and the following requests that can be batched with it. */
   void run(ParsedRequest first) {
     if (first.lists()) {
       CompletableFuture<Replicated<RedisReply>> listing = list(first);
@@ -69,7 +69,7 @@ final class DataRequests {
     }
     if (first.blocks() && context.store().blocking().isPresent()) {
       CompletableFuture<BlockingReply> reply = blocking.start(first);
-      // Counted before it is answered: a worker may wait for days.
+      // Counted before the reply: a worker may wait for days.
       context.store().countTogether(first.name(), first.data().orElseThrow());
       result.await(reply, () -> replyBlocked(first, reply));
       return;
@@ -91,7 +91,7 @@ final class DataRequests {
     }
   }
 
-  /** If nothing was done, the calls are sent as if they had not been neighbours. */
+  /** If the run was not executed, its requests are sent again without mixing reads and writes. */
   private void replyRun(
       ParsedRequest first, int length, CompletableFuture<Optional<List<RedisReply>>> replies) {
     Optional<Throwable> failure = failure(replies);
@@ -133,8 +133,8 @@ final class DataRequests {
   }
 
   /**
-   * Answers a {@code GET} and those that follow it in one go; false if not even the first can be.
-   * What allows the first allows all: no call between them can change the session.
+   * Serves consecutive {@code GET}s in one lease read; false if not even the first can be served.
+   * The first one's permission covers all: no request between them can change the session.
    */
   private boolean replyByLease(ParsedRequest first) {
     List<Bytes> keys = waiting.peekGets(first);
@@ -145,7 +145,7 @@ final class DataRequests {
     return !replies.isEmpty();
   }
 
-  /** Listings take long, so they have threads of their own, and there are so many at a time. */
+  /** Listings are slow, so they run on their own threads, a limited number at a time. */
   private CompletableFuture<Replicated<RedisReply>> list(ParsedRequest call) {
     LongReads threads = context.shared().longReads();
     RequestOptions options = context.shared().options(threads.executor(), Optional.empty());
@@ -164,8 +164,8 @@ final class DataRequests {
   }
 
   /**
-   * A key that did not exist could come, be seen by the client, and be gone again before {@code
-   * EXEC} looks. So each call that may see it looks by itself.
+   * A watched key that did not exist could be created, seen by the client and deleted before {@code
+   * EXEC}. So each request that may see it also checks the watched keys.
    */
   private void askWatching(ParsedRequest call) {
     RedisTransaction looking =
@@ -188,7 +188,7 @@ final class DataRequests {
       sender.send(call, one.replies().get(0));
       return;
     }
-    // Without room for both, nobody knows what the call will see alone.
+    // If check and request do not fit together, assume a change: the request runs unchecked.
     if (found.equals(RedisReply.NO_ARRAY) || found.equals(RedisErrors.CROWDED)) {
       session.transaction().noteChange();
     }
@@ -218,8 +218,8 @@ final class DataRequests {
   }
 
   /**
-   * Answers in order. What failed only because of its neighbours is asked again, alone. So is every
-   * read behind it: its answer is older by now, and is not kept.
+   * Replies in order. A request that failed only because of its bundle is retried alone. So is
+   * every later read, whose result would be older than that retry.
    *
    * @param replies of the first calls
    */

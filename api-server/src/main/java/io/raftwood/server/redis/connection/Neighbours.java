@@ -18,10 +18,10 @@ final class Neighbours {
   private Neighbours() {}
 
   /**
-   * On a full disk a removal is refused if an addition travels with it, and an old command with one
-   * that needs a higher feature level; long values do not fit into one entry of the log, or one
-   * message; and large objects are looked at elsewhere. Every write behind such a call was refused,
-   * too.
+   * Whether the bundle caused the failure. On a full disk a delete is rejected along with an
+   * insert, and an old command along with one that needs a higher feature level; large values do
+   * not fit into one log entry or message; and large objects are read on other threads. Every write
+   * after such a request was rejected too.
    */
   static boolean areToBlame(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> reply) {
     Optional<Throwable> failure = failure(reply);

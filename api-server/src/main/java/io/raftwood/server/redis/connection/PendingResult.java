@@ -46,7 +46,7 @@ final class PendingResult {
             ioThread.execute(() -> finish(then));
           }
         });
-    // Only now: a future that completed in between must not resume the caller from within.
+    // Set last: a future that completed in between must not resume the caller reentrantly.
     pending = true;
   }
 

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  * Confined to the connection's I/O thread.
  */
 final class Pipeline {
-  /** Longest neighbours that travel together: no more than an entry of the log has room for. */
+  /** The maximum size of a batch, which has to fit into one log entry. */
   private static final int TOGETHER_BYTES_MAX = 128 << 10;
 
-  /** What a call takes beside its request, about: a few bytes on the wire make one. */
+  /** The approximate heap overhead of a parsed request, which may be a few bytes on the wire. */
   private static final int CALL_OVERHEAD = 200;
 
-  /** More would gain little, and are looked at in vain when the next key is of another group. */
+  /** A larger batch gains little, and is wasted work if the next key is in another group. */
   private static final int GETS_AT_ONCE = 16;
 
   /** Every replica runs a read that is in the log: more of them cost more than another entry. */
@@ -43,7 +43,6 @@ final class Pipeline {
   /** The calls up to this number have been part of a mixed run. */
   private long mixedUpTo;
 
-  /** {@code replies} is the memory for replies. */
   Pipeline(Session session, ByteBudget replies) {
     this.session = session;
     this.replies = replies;
@@ -77,7 +76,7 @@ final class Pipeline {
     return bytes;
   }
 
-  /** The keys of the {@code GET} {@code first} and of those that follow it, which stay here. */
+  /** The keys of the {@code GET} {@code first} and of those that follow it, which stay queued. */
   List<Bytes> peekGets(ParsedRequest first) {
     List<Bytes> keys = new ArrayList<>(Math.min(GETS_AT_ONCE, 1 + waiting.size()));
     keys.add(first.getsKey().orElseThrow());
@@ -106,7 +105,7 @@ final class Pipeline {
     return calls;
   }
 
-  /** What the user may not do is refused when its turn comes. */
+  /** A request that is not admitted stays out of the batch, and is rejected in its turn. */
   private boolean isAdmitted(ParsedRequest call) {
     return Refusals.isAllowed(session.user(), call)
         && OutputBufferAccount.hasCapacityFor(call, replies);
@@ -114,7 +113,7 @@ final class Pipeline {
 
   /**
    * The commands from the write {@code first} to a later write, with short reads between them; none
-   * if there is no such run. They stay here, and are not offered again.
+   * if there is no such run. They stay queued, and are not offered again.
    */
   List<RedisCommand> peekMixedRun(ParsedRequest first) {
     if (taken <= mixedUpTo || !first.writes() || mixedLength(waiting) == 0 || !mixes(first)) {
@@ -165,7 +164,7 @@ final class Pipeline {
     return length;
   }
 
-  /** A read of unknown cost would hold up the writes of all clients. */
+  /** Only short reads mix with writes: one of unknown cost would delay all clients' writes. */
   private boolean mixes(ParsedRequest call) {
     return call.data().filter(data -> data.writes() || OffloadingStore.isShort(data)).isPresent()
         && !call.isAlone()

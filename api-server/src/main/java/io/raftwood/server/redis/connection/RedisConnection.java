@@ -18,9 +18,9 @@ import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /**
- * The bytes of one connection. Reads as long as the calls can be held, writes as fast as the client
- * takes the replies. An idle connection may stay for ever: clients keep some for later. Confined to
- * the connection's I/O thread, but for {@link #leave} and {@link #close}.
+ * The socket I/O of one connection. Reads while requests can be queued, and writes as fast as the
+ * client reads. There is no idle timeout: clients pool connections. Confined to the connection's
+ * I/O thread, except for {@link #leave} and {@link #close}.
  */
 public final class RedisConnection implements ClientConnection {
   private static final int INPUT_BYTES = 64 << 10;
@@ -29,7 +29,7 @@ public final class RedisConnection implements ClientConnection {
 
   private static final long LOOK_MILLIS = 250;
 
-  /** So much is read behind a blocked call, to see whether the connection ends there. */
+  /** How much is read beyond a blocked request, to detect a closed connection. */
   private static final int READ_AHEAD_BYTES = 1 << 20;
 
   private static final ThreadLocal<ByteBuffer> INPUT =
@@ -44,28 +44,26 @@ public final class RedisConnection implements ClientConnection {
   private final RequestQueue calls;
   private long lastMoveNanos = System.nanoTime();
 
-  /** What was read when enough calls were waiting: as calls it would take a hundred times more. */
+  /** Input read while the queue was full: parsed, it would take a hundred times the memory. */
   private ByteBuffer unparsed = NOTHING;
 
-  /** Whether the client sends no more. */
   private boolean inputEnded;
 
-  /** Whether what the client sends makes no sense any more. */
+  /** Whether the client has violated the protocol. */
   private boolean broken;
 
-  /** Whether nothing is read until fewer calls wait. */
+  /** Whether reading is paused because the request queue is full. */
   private boolean full;
 
-  /** Whether the last reply has left; the client is to see it before the connection closes. */
+  /** Whether the last reply was sent; the client is to see it before the connection closes. */
   private boolean finished;
 
-  /** Whether {@link #look} will be called. */
+  /** Whether {@link #look} is scheduled. */
   private boolean watched;
 
-  /** Whether the connection closes as soon as no call is under way. */
+  /** Whether the connection closes as soon as no request is in flight. */
   private volatile boolean leaving;
 
-  /** Serves {@code connection}, which is {@code session} to its client. */
   public RedisConnection(
       StreamConnection connection, RedisContext context, NodeView view, Session session) {
     this.connection = connection;
@@ -83,7 +81,6 @@ public final class RedisConnection implements ClientConnection {
     return session;
   }
 
-  /** Begins to read. */
   public void start() {
     connection.getSourceChannel().getReadSetter().set(channel -> read());
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
@@ -101,7 +98,7 @@ public final class RedisConnection implements ClientConnection {
     IoUtils.safeClose(connection);
   }
 
-  /** Gives back what the connection held; once it is closed. */
+  /** Releases the connection's resources, after it has closed. */
   public void closed() {
     session.subscriptions().clear();
     calls.blocking().close();
@@ -153,7 +150,7 @@ public final class RedisConnection implements ClientConnection {
     return true;
   }
 
-  /** Keeps what comes behind a blocked call and a full queue: a close shows only at its end. */
+  /** Buffers input after a blocked request and a full queue: a close shows only at its end. */
   private void readAhead(ConduitStreamSourceChannel source) throws IOException {
     while (calls.blocking().isWaiting() && !inputEnded && mayReadAhead()) {
       ByteBuffer input = INPUT.get();
@@ -175,7 +172,7 @@ public final class RedisConnection implements ClientConnection {
         && session.memory().holdInput(unparsed.remaining() + INPUT_BYTES);
   }
 
-  /** Of a long word every byte takes one, however many connections there are. */
+  /** A large argument takes no more memory than its bytes, so the quota need not limit the read. */
   private int inputBytes() {
     return requests.granted() > 0
         ? INPUT_BYTES
@@ -203,7 +200,7 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
-  /** Carries out what can be, and sends the replies. */
+  /** Executes the requests that can run, and sends the replies. */
   private void proceed() {
     if (!connection.isOpen()) {
       return;
@@ -230,7 +227,7 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
-  /** A blocked call ends with its client, its node, or its user's role, of which nothing tells. */
+  /** Ends a blocked request when its client or node leaves; a lost role is found by polling. */
   private void superviseBlocked() {
     if (!calls.blocking().isWaiting()) {
       return;
@@ -273,7 +270,7 @@ public final class RedisConnection implements ClientConnection {
     if (inputEnded && !unparsed.hasRemaining() || leaving) {
       close();
     } else if (session.isEnded() && !finished) {
-      // To close while something unread has arrived would take the last reply from the client.
+      // Closing with unread input would reset the connection and lose the last reply.
       finished = true;
       connection.getSinkChannel().shutdownWrites();
       connection.getSinkChannel().flush();
@@ -281,7 +278,7 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
-  /** Looks now and then at a client that we wait for, or that listens. */
+  /** Schedules a check of a client that the node waits for, or that has subscribed. */
   private void watch() {
     if (!watched) {
       watched = true;
@@ -311,7 +308,7 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
-  /** Whether the client has to go on. Behind a blocked call it cannot, if nothing is read. */
+  /** Whether the node waits for the client; not if a blocked request keeps it from sending. */
   private boolean isAwaited() {
     boolean blocked = calls.blocking().isWaiting();
     return finished

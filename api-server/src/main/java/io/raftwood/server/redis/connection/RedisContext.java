@@ -26,10 +26,8 @@ import java.util.function.Supplier;
  * What all connections share. Thread-safe.
  *
  * @param shared with HTTP
- * @param store for data
- * @param bundles makes what neighbouring calls travel with
+ * @param bundles creates the bundles that batch consecutive requests
  * @param commands those about a connection or the node, by name
- * @param metrics counts
  */
 public record RedisContext(
     SharedContext shared,
@@ -37,7 +35,7 @@ public record RedisContext(
     Supplier<Bundle> bundles,
     Map<String, LocalCommand> commands,
     RedisMetrics metrics) {
-  /** As {@link RedisStore#execute}; a fault fails the future, so that the call has its reply. */
+  /** Like {@link RedisStore#execute}, but an exception fails the future: a reply must follow. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
     try {
       return store.execute(command, options);
@@ -46,7 +44,7 @@ public record RedisContext(
     }
   }
 
-  /** Notes that {@code call} was answered. */
+  /** Records the reply to {@code call} in the metrics and the slow log. */
   public void replied(Session session, ParsedRequest call, String outcome) {
     long nanos = System.nanoTime() - call.begunNanos();
     metrics.replied(call.name(), outcome, nanos);
@@ -74,7 +72,7 @@ public record RedisContext(
         millis);
   }
 
-  /** The command and its first word, mostly a key; passwords are not kept. */
+  /** The command and its first argument, usually a key; passwords are not kept. */
   private static String target(ParsedRequest call) {
     List<Bytes> arguments = call.request().arguments();
     boolean keyed = call.data().isPresent() && arguments.size() > 1;

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class RequestQueue {
 
-  /** Nothing more is read from the client while so much waits. */
+  /** Reading from the client pauses while this many bytes of requests are queued. */
   private static final int FULL_BYTES = 256 << 10;
 
   private final RedisContext context;
@@ -39,11 +39,7 @@ public final class RequestQueue {
   private final ReplySender sender;
   private final DataRequests data;
 
-  /**
-   * Answers to {@code out}.
-   *
-   * @param goOn is called after an answer that had to be awaited
-   */
+  /** Writes replies to {@code out}; calls {@code goOn} after each one that had to be awaited. */
   public RequestQueue(RedisContext context, Session session, ReplyWriter out, Runnable goOn) {
     this.context = context;
     this.session = session;
@@ -57,12 +53,11 @@ public final class RequestQueue {
     this.data = new DataRequests(waiting, result, sender);
   }
 
-  /** Takes a request. */
   public void add(Request request, long nanos) {
     waiting.add(ParsedRequest.of(request, context.commands(), nanos, session.database()));
   }
 
-  /** Takes note that nothing further can be understood: {@code error} is the last reply. */
+  /** Queues a protocol error: {@code error} is the connection's last reply. */
   public void addEnd(String error, long nanos) {
     LocalCommand end =
         LocalCommand.open(
@@ -78,17 +73,16 @@ public final class RequestQueue {
             "", nothing, nanos, 0, Optional.empty(), Optional.of(end), Optional.empty()));
   }
 
-  /** Whether enough waits. */
   boolean isFull() {
     return waiting.bytes() >= Math.min(FULL_BYTES, context.share().callBytes());
   }
 
-  /** Whether everything is answered that will be. */
+  /** Whether all replies that will ever be written for the queued requests are written. */
   public boolean isIdle() {
     return !result.isPending() && !data.isSuspended() && (waiting.isEmpty() || session.isEnded());
   }
 
-  /** Whether {@link #run} would go on. */
+  /** Whether {@link #run} has work to do. */
   public boolean isReady() {
     return hasCall() || session.subscriptions().hasMessage(context.shared().replies());
   }
@@ -97,7 +91,7 @@ public final class RequestQueue {
     return !result.isPending() && !isIdle();
   }
 
-  /** Carries out calls until one has to be awaited, or the client has to take replies first. */
+  /** Executes requests until one has to be awaited, or the output buffer is full. */
   public void run() {
     session.subscriptions().write(out, context.shared().replies());
     while (hasCall() && untaken.leavesCapacity(context.share().replyBytes())) {
@@ -109,7 +103,7 @@ public final class RequestQueue {
     }
   }
 
-  /** What waits for the client. */
+  /** The account of the replies that the client has not read. */
   public OutputBufferAccount untaken() {
     return untaken;
   }
@@ -128,7 +122,7 @@ public final class RequestQueue {
     } catch (RedisSyntaxException e) {
       sender.send(call, e.reply());
     } catch (RuntimeException e) {
-      // A fault; but without a reply the client would take the next one for it.
+      // A bug; but without a reply the client would mistake the next reply for this one.
       sender.fail(call, e);
     }
   }
@@ -151,8 +145,8 @@ public final class RequestQueue {
   }
 
   /**
-   * A client that was logged out behind {@code MULTI} may log in at once. Its transaction fails,
-   * but stays open up to {@code EXEC} or {@code DISCARD}: no call of it may be carried out alone.
+   * A client that was logged out after {@code MULTI} may log in at once. Its transaction fails, but
+   * stays open up to {@code EXEC} or {@code DISCARD}: none of its requests may be executed alone.
    */
   private void runLoggedOut(ParsedRequest call) {
     session.transaction().refuse();
@@ -167,7 +161,7 @@ public final class RequestQueue {
     sender.send(call, Refusals.stranger(session.user()));
   }
 
-  /** Leaves {@code call} to {@code EXEC}, with its memory. */
+  /** Queues {@code call} for {@code EXEC}; the transaction takes over its memory. */
   private void putOff(ParsedRequest call) {
     Optional<RedisReply.Error> refusal = session.transaction().add(call, session.user());
     if (refusal.isPresent()) {
@@ -186,7 +180,7 @@ public final class RequestQueue {
     if (!command.takes(call.request().arguments())) {
       session.transaction().refuse();
     }
-    // Some say again what they were told.
+    // Some commands, such as ECHO, repeat their arguments in the reply.
     OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
     CompletableFuture<Reply> reply = command.run(session, call.request().arguments());
     result.await(reply, () -> replyOwn(call, reply));

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words of a line that a person types, separated by spaces. Within double quotes {@code \n \r
- * \t \b \a} and {@code \x41} stand for bytes, and a backslash takes the meaning from what follows;
- * within single quotes only {@code \'} does. For one thread.
+ * The arguments of an inline command, separated by spaces. Within double quotes {@code \n \r \t \b
+ * \a} and {@code \x41} stand for bytes, and a backslash escapes what follows; within single quotes
+ * only {@code \'} does. For one thread.
  */
 final class InlineArguments {
   private final byte[] line;
@@ -20,7 +20,7 @@ final class InlineArguments {
     this.end = end;
   }
 
-  /** The words among the first {@code end} bytes of {@code line}. */
+  /** The arguments among the first {@code end} bytes of {@code line}. */
   static List<Bytes> split(byte[] line, int end) throws ProtocolException {
     InlineArguments reader = new InlineArguments(line, end);
     List<Bytes> arguments = new ArrayList<>();

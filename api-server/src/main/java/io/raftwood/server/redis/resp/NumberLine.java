@@ -2,7 +2,7 @@ package io.raftwood.server.redis.resp;
 
 import java.nio.ByteBuffer;
 
-/** A whole number and the line end behind it, read byte after byte. For one thread. */
+/** The parser of an integer and its line end, fed byte by byte. For one thread. */
 final class NumberLine {
   private static final int DIGITS_MAX = 10;
 
@@ -17,7 +17,6 @@ final class NumberLine {
     this.what = what;
   }
 
-  /** Begins anew. */
   void clear() {
     number = 0;
     digits = 0;
@@ -55,7 +54,6 @@ final class NumberLine {
     return false;
   }
 
-  /** What was read. */
   long number() {
     return negative ? -number : number;
   }

@@ -1,8 +1,7 @@
 package io.raftwood.server.redis.resp;
 
-/** Something that can be said to a client. */
+/** A reply to a Redis client. */
 @FunctionalInterface
 public interface Reply {
-  /** Says it. */
   void writeTo(ReplyWriter out);
 }

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** Bytes on their way to a client. Most long values are not copied. For one thread. */
+/** A connection's output buffer. Most large values are not copied. For one thread. */
 final class ReplyBytes {
   private static final int CHUNK_MIN = 64;
   private static final int CHUNK_MAX = 16 << 10;
@@ -22,7 +22,7 @@ final class ReplyBytes {
 
   /**
    * G1 gives an array of half a region or more whole regions, and never moves it. Hundreds of such
-   * values would take twice their length, and leave no gap for a longer one. So they are cut.
+   * values would take twice their length, and leave no gap for a larger one. So they are split.
    */
   private static final int CUT_MIN = 256 << 10;
 
@@ -35,23 +35,22 @@ final class ReplyBytes {
 
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
-  /** Ready to be read from. */
+  /** Filled chunks, ready to be sent. */
   private final Deque<ByteBuffer> ready = new ArrayDeque<>();
 
-  /** Is being written to. */
+  /** The chunk being filled. */
   private ByteBuffer open = NONE;
 
   private long length;
 
-  /** The next replies are likely as long as the last ones, and are best written in one piece. */
+  /** The next replies are likely as large as the last ones, and are best written in one piece. */
   private int firstChunk = CHUNK_MIN;
 
-  /** How many there are. */
   long length() {
     return length;
   }
 
-  /** What they take in memory: what is written in part is there as a whole. */
+  /** The memory held: a partly sent chunk counts in full. */
   long held() {
     return ready.isEmpty() ? length : length + ready.element().position();
   }
@@ -139,7 +138,7 @@ final class ReplyBytes {
     open = NONE;
   }
 
-  /** Takes out the first ones, at most {@code most}. */
+  /** Removes and returns the first bytes, at most {@code most}. */
   byte[] take(int most) {
     close();
     byte[] taken = new byte[(int) Math.min(most, length)];

@@ -10,15 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Replies in the version of the protocol that the client has chosen, until it takes them. For one
- * thread.
- */
+/** Encodes replies in the client's protocol version, and buffers them. For one thread. */
 public final class ReplyWriter {
   /** The version that a connection begins with. */
   public static final int FIRST_VERSION = 2;
 
-  /** The other one. */
   public static final int NEWEST_VERSION = 3;
 
   private static final byte[] LINE_END = {'\r', '\n'};
@@ -33,17 +29,16 @@ public final class ReplyWriter {
   private final Consumer<String> errors;
   private int version = FIRST_VERSION;
 
-  /** A writer whose errors nobody counts. */
   public ReplyWriter() {
     this(code -> {});
   }
 
-  /** A writer that tells {@code errors} the code of each error. */
+  /** {@code errors} receives the code of each error reply. */
   public ReplyWriter(Consumer<String> errors) {
     this.errors = errors;
   }
 
-  /** {@code reply}, which is always the same, encoded once for all who ask for it. */
+  /** Encodes {@code reply}, which must never change, once for all clients. */
   public static Reply constant(Reply reply) {
     byte[] first = encoded(reply, FIRST_VERSION);
     byte[] newest = encoded(reply, NEWEST_VERSION);
@@ -62,17 +57,16 @@ public final class ReplyWriter {
     this.version = version;
   }
 
-  /** The version in use. */
   public int version() {
     return version;
   }
 
-  /** Bytes that the client has not taken. */
+  /** The number of unsent bytes. */
   public long length() {
     return bytes.length();
   }
 
-  /** What these take in memory: a long value that has left in part is there as a whole. */
+  /** The memory held by unsent bytes: a partly sent large value counts in full. */
   public long held() {
     return bytes.held();
   }
@@ -82,17 +76,16 @@ public final class ReplyWriter {
     return bytes.writeTo(channel);
   }
 
-  /** Takes out the next bytes, at most {@code most}. */
+  /** Removes and returns the next bytes, at most {@code most}. */
   public Bytes take(int most) {
     return Bytes.wrap(bytes.take(most));
   }
 
-  /** Says what the store answered. */
   public void reply(RedisReply reply) {
     reply.dispatch(forms);
   }
 
-  /** A text without line ends. */
+  /** Writes a simple string, which must have no line breaks. */
   public void status(String text) {
     if (text.equals("OK")) {
       bytes.put(OK);
@@ -101,28 +94,25 @@ public final class ReplyWriter {
     }
   }
 
-  /** A refusal; what would break the line is replaced. */
+  /** Writes an error; line breaks are replaced by spaces. */
   public void error(String code, String message) {
     errors.accept(code);
     line('-', new RedisReply.Error(code, message).line().replaceAll("[\\r\\n]", " "));
   }
 
-  /** An integer. */
   public void number(long number) {
     header(':', number);
   }
 
-  /** A string of any bytes. */
   public void bulk(Bytes value) {
     bytes.putBulk(value.unsafeArray());
   }
 
-  /** A string. */
   public void bulk(String value) {
     bulk(Bytes.utf8(value));
   }
 
-  /** A text of several lines for people. */
+  /** Writes a verbatim string, or a bulk string in RESP2. */
   public void text(String text) {
     if (version < NEWEST_VERSION) {
       bulk(text);
@@ -134,12 +124,12 @@ public final class ReplyWriter {
     bytes.put(LINE_END);
   }
 
-  /** Nothing, where a string might be. */
+  /** Writes a null bulk string. */
   public void nil() {
     bytes.put(version < NEWEST_VERSION ? NO_BULK : NULL);
   }
 
-  /** Nothing, where an array might be. */
+  /** Writes a null array. */
   public void noArray() {
     bytes.put(version < NEWEST_VERSION ? NO_ARRAY : NULL);
   }
@@ -163,7 +153,7 @@ public final class ReplyWriter {
     header(version < NEWEST_VERSION ? '*' : '~', size);
   }
 
-  /** The beginning of what a client is told as a listener; {@code size} replies follow. */
+  /** The beginning of a push message; {@code size} replies follow. */
   public void push(int size) {
     header(version < NEWEST_VERSION ? '*' : '>', size);
   }
@@ -178,7 +168,7 @@ public final class ReplyWriter {
     bytes.put(LINE_END);
   }
 
-  /** The store's replies. */
+  /** Encodes the store's replies. */
   private final class StoreReplies implements RedisReply.Handler<Void> {
     @Override
     public Void nil(RedisReply.Nil reply) {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a client sent.
+ * A request as it was read from a client.
  *
  * @param arguments the command's name first; empty if they were dropped
  * @param refusal why they were dropped, if so
  * @param bytes what they take in memory
- * @param granted how much of that {@link RequestMemory} gave and wants back
+ * @param granted how much of that {@link RequestMemory} granted; it must be released
  */
 public record Request(
     List<Bytes> arguments, Optional<RedisReply.Error> refusal, long bytes, long granted) {}

@@ -3,14 +3,14 @@ package io.raftwood.server.redis.resp;
 import io.raftwood.redis.RedisReply;
 import java.util.Optional;
 
-/** Memory for long requests. */
+/** The memory budget for large requests. */
 @FunctionalInterface
 public interface RequestMemory {
   /**
    * Takes {@code bytes} more for a request.
    *
-   * @param whole what the request takes then
-   * @return why it cannot have them; then nothing was taken
+   * @param whole the request's total size
+   * @return the error if the memory is refused; then nothing was taken
    */
   Optional<RedisReply.Error> take(long bytes, long whole);
 
@@ -19,6 +19,5 @@ public interface RequestMemory {
     return bytes;
   }
 
-  /** Gives back what was taken. */
   default void release(long bytes) {}
 }

@@ -9,29 +9,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Cuts what a client sends into requests, in whatever pieces it arrives. A request that may not
- * have the memory is read to its end and dropped, so that the connection stays usable. For one
- * thread.
+ * The incremental parser of requests. A request that is refused memory is read to its end and
+ * dropped, so that the connection stays usable. For one thread.
  */
 public final class RequestReader {
-  /** Most words of a request; Redis' own limit. */
+  /** The maximum number of arguments; Redis' own limit. */
   static final int ARGUMENTS_MAX = 1 << 20;
 
-  /** Longest request that is typed as a line. */
+  /** The maximum size of an inline command. */
   static final int LINE_BYTES_MAX = 64 << 10;
 
-  /** Longest word that can be skipped, if not kept; Redis' own limit. */
+  /** The largest argument that can at least be skipped; Redis' own limit. */
   private static final long ARGUMENT_BYTES_MAX = 512L << 20;
 
-  /** What a word takes beside its bytes. */
+  /** The heap overhead of an argument. */
   private static final int ARGUMENT_OVERHEAD = 48;
 
-  /** Up to here a request's memory is not worth counting. */
+  /** Requests up to this size are not counted against the budget. */
   private static final int FREE_BYTES = 16 << 10;
 
   private static final byte[] NO_ARGUMENT = {};
 
-  /** What comes next. */
+  /** The part of a request that is expected next. */
   private enum Part {
     BEGINNING,
     COUNT,
@@ -51,21 +50,20 @@ public final class RequestReader {
   private long missing;
   private byte[] argument = NO_ARGUMENT;
 
-  /** Bytes of the word, or the line, that are there. */
+  /** The bytes of the argument, or inline command, read so far. */
   private int filled;
 
-  /** Bytes of a dropped word that are still to come. */
+  /** Bytes of a dropped argument that are still to come. */
   private long skipped;
 
   private long bytes;
 
-  /** What the words take beyond {@link #bytes}; it does not count as their length. */
+  /** The arguments' heap footprint beyond {@link #bytes}; not counted as their length. */
   private long padding;
 
   private long granted;
   private Optional<RedisReply.Error> refusal = Optional.empty();
 
-  /** Asks {@code memory} for what long requests need. */
   public RequestReader(RequestMemory memory) {
     this.memory = memory;
   }
@@ -73,7 +71,7 @@ public final class RequestReader {
   /**
    * Reads up to the end of a request; empty when {@code in} is used up before.
    *
-   * @throws ProtocolException when nobody can tell where the next request begins
+   * @throws ProtocolException when the start of the next request cannot be found
    */
   public Optional<Request> next(ByteBuffer in) throws ProtocolException {
     while (in.hasRemaining()) {
@@ -95,12 +93,11 @@ public final class RequestReader {
     return Optional.empty();
   }
 
-  /** Whether no request has begun that is not complete. */
   public boolean isBetweenRequests() {
     return part == Part.BEGINNING;
   }
 
-  /** What the request that is not complete yet has of the memory. */
+  /** The memory granted to the incomplete request. */
   public long granted() {
     return granted;
   }
@@ -125,7 +122,7 @@ public final class RequestReader {
     if (missing > ARGUMENTS_MAX) {
       throw new ProtocolException("invalid multibulk length");
     }
-    // Redis takes a request without words for none.
+    // Redis ignores a request without arguments.
     part = missing > 0 ? Part.PREFIX : Part.BEGINNING;
     return false;
   }
@@ -168,7 +165,7 @@ public final class RequestReader {
     }
     refusal = memory.take(bytes + padding - granted, bytes);
     if (refusal.isPresent()) {
-      // Else requests that arrive together could all be refused for what the others have begun.
+      // Release at once, or concurrent requests could all be refused for each other's memory.
       memory.release(granted);
       granted = 0;
       arguments = new ArrayList<>();
@@ -177,7 +174,7 @@ public final class RequestReader {
     }
   }
 
-  /** Goes on to the end of the word's line if that is there, as it nearly always is. */
+  /** Also consumes the argument's line end if that has arrived, as it nearly always has. */
   private boolean argument(ByteBuffer in) throws ProtocolException {
     if (refusal.isPresent()) {
       int some = (int) Math.min(skipped, in.remaining());
@@ -238,7 +235,7 @@ public final class RequestReader {
     return !typed.isEmpty();
   }
 
-  /** Nobody knows how long it will be, and it cannot be read without being kept. */
+  /** Reserves the maximum: an inline command's size is unknown, and it cannot be skipped. */
   private void admitLine() throws ProtocolException {
     if (memory.take(LINE_BYTES_MAX, LINE_BYTES_MAX).isPresent()) {
       throw new ProtocolException("too big inline request");

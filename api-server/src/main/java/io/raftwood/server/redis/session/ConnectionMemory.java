@@ -9,9 +9,9 @@ import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.resp.RequestMemory;
 import java.util.Optional;
 
-/** What one connection holds of the memory for the requests of all connections. For one thread. */
+/** One connection's part of the shared memory budget for requests. For one thread. */
 public final class ConnectionMemory implements RequestMemory {
-  /** Most of a request from somebody who is not known yet. */
+  /** The maximum size of a request from an unauthenticated client. */
   private static final int STRANGER_BYTES_MAX = 64 << 10;
 
   private final ByteBudget budget;
@@ -22,7 +22,6 @@ public final class ConnectionMemory implements RequestMemory {
   private long input;
   private boolean closed;
 
-  /** What the limits of {@code shared} leave to {@code user}'s connection. */
   public ConnectionMemory(SharedContext shared, ConnectionUser user) {
     this(shared.budget(), 2L * shared.settings().limits().bodyBytesMax(), user);
   }
@@ -35,7 +34,7 @@ public final class ConnectionMemory implements RequestMemory {
     this.work = new Reservation(budget);
   }
 
-  /** What the command that is being carried out holds; given back with its reply. */
+  /** The memory of the command being executed; released with its reply. */
   public Reservation work() {
     return work;
   }
@@ -73,7 +72,7 @@ public final class ConnectionMemory implements RequestMemory {
     return there;
   }
 
-  /** Gives back what is held for such input beyond {@code keptBytes}. */
+  /** Releases the memory for read-ahead input beyond {@code keptBytes}. */
   public void releaseInput(long keptBytes) {
     if (input > keptBytes) {
       release(input - keptBytes);
@@ -100,7 +99,6 @@ public final class ConnectionMemory implements RequestMemory {
     return there;
   }
 
-  /** Gives back everything. */
   public void close() {
     release(held);
     work.close();

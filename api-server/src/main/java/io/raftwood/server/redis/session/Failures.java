@@ -4,14 +4,12 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.server.client.Failure;
 
 /**
- * What a client is told when its call was not carried out. Clients send a call again by themselves
- * when the code is {@code TRYAGAIN} or {@code CLUSTERDOWN}, so these stand only for what certainly
- * did not happen.
+ * Maps failures to error replies. Clients retry automatically on {@code TRYAGAIN} and {@code
+ * CLUSTERDOWN}, so these codes are used only if the request certainly had no effect.
  */
 public final class Failures {
   private Failures() {}
 
-  /** The error reply for {@code failure}. */
   public static RedisReply.Error error(Failure failure) {
     String detail = failure.detail();
     return switch (failure.outcome()) {

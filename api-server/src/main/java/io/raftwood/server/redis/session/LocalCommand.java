@@ -12,53 +12,52 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A command about a connection or the node, not about data.
  *
- * @param form how it is called
- * @param open whether it may be called before the user is known
- * @param within what becomes of it between {@code MULTI} and {@code EXEC}
- * @param body what it does
+ * @param form its name, arity and key positions
+ * @param open whether it may be called before authentication
+ * @param within how it is treated between {@code MULTI} and {@code EXEC}
  */
 public record LocalCommand(CommandSignature form, boolean open, Within within, Body body) {
-  /** What becomes of a command within a transaction. */
+  /** How a command is treated inside a transaction. */
   public enum Within {
-    /** It is carried out by {@code EXEC}. Its reply must be there on return. */
+    /** Queued, and executed by {@code EXEC}. The command must complete synchronously. */
     PUT_OFF,
-    /** It is carried out at once. */
+    /** Executed at once. */
     AT_ONCE,
-    /** There is no transaction with it. */
+    /** Rejected, which aborts the transaction. */
     REFUSED
   }
 
-  /** A command that a transaction puts off. */
+  /** A command that is queued inside a transaction. */
   public LocalCommand(CommandSignature form, boolean open, Body body) {
     this(form, open, Within.PUT_OFF, body);
   }
 
-  /** What a command does. */
+  /** A command's implementation. */
   @FunctionalInterface
   public interface Body {
     /**
-     * Carries it out; the future completes on return, on the connection's I/O thread, or on one for
-     * long reads. What changes the connection then belongs into the reply.
+     * Executes the command; the future completes on return, on the connection's I/O thread, or on
+     * one for long reads. Later changes to the session belong in the reply.
      *
      * @param arguments the command's name first; their number is right
-     * @throws RedisSyntaxException when they do not fit
+     * @throws RedisSyntaxException when they are invalid
      */
     CompletableFuture<Reply> run(Session session, List<Bytes> arguments);
   }
 
-  /** What a command does that has its reply at once. */
+  /** The implementation of a command that completes synchronously. */
   @FunctionalInterface
   public interface DirectBody {
-    /** As {@link Body#run}. */
+    /** Like {@link Body#run}, but returns the reply itself. */
     Reply run(Session session, List<Bytes> arguments);
   }
 
-  /** A command for users who are known. */
+  /** A command that requires authentication. */
   public static LocalCommand of(String name, int arity, DirectBody body) {
     return new LocalCommand(form(name, arity), false, waiting(body));
   }
 
-  /** A command that shows or touches other clients. */
+  /** A command that requires the role {@code admin}, since it shows or affects other clients. */
   public static LocalCommand admin(String name, int arity, DirectBody body) {
     return of(
         name,
@@ -71,12 +70,11 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
         });
   }
 
-  /** A command for everybody, also in the middle of a transaction. */
+  /** A command that needs no authentication, and runs at once even inside a transaction. */
   public static LocalCommand open(String name, int arity, DirectBody body) {
     return new LocalCommand(form(name, arity), true, Within.AT_ONCE, waiting(body));
   }
 
-  /** This command, treated so within a transaction. */
   public LocalCommand within(Within other) {
     return new LocalCommand(form, open, other, body);
   }
@@ -89,12 +87,12 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
     return (session, arguments) -> CompletableFuture.completedFuture(body.run(session, arguments));
   }
 
-  /** Whether a call may have so many words. */
+  /** Whether the number of {@code arguments} is valid. */
   public boolean takes(List<Bytes> arguments) {
     return form.takes(arguments.size());
   }
 
-  /** Carries it out if {@code arguments} are as many as it takes. */
+  /** Checks the number of {@code arguments}, and executes the command. */
   public CompletableFuture<Reply> run(Session session, List<Bytes> arguments) {
     if (!takes(arguments)) {
       throw new RedisSyntaxException(wrongNumber());
@@ -102,17 +100,15 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
     return body.run(session, arguments);
   }
 
-  /** What is said to a call that has too few words, or too many. */
   RedisReply.Error wrongNumber() {
     return RedisReply.Error.of("wrong number of arguments for '" + form.name() + "' command");
   }
 
-  /** A refusal of the code {@code ERR}. */
+  /** An error with the code {@code ERR}. */
   public static RedisSyntaxException refused(String message) {
     return new RedisSyntaxException(RedisReply.Error.of(message));
   }
 
-  /** A refusal of another code. */
   public static RedisSyntaxException refused(String code, String message) {
     return new RedisSyntaxException(new RedisReply.Error(code, message));
   }

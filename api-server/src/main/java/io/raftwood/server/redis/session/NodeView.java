@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a node has to know to act as a Sentinel, to answer {@code INFO} and to select a database.
- * Asked on I/O threads, so nothing may block.
+ * The node's state as Sentinel, {@code INFO} and {@code SELECT} need it. Read on I/O threads, so
+ * nothing may block.
  *
  * @param ready whether this node can serve Redis clients, who never use the cache
  * @param heard the names of the nodes that it hears from

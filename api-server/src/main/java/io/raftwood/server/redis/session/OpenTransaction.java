@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a connection has put off since {@code MULTI}, and the keys that it watches for it. Confined
- * to the connection's I/O thread.
+ * A connection's transaction: the requests queued since {@code MULTI}, and the watched keys.
+ * Confined to the connection's I/O thread.
  */
 public final class OpenTransaction {
-  /** What a call or a key takes beside its bytes. */
+  /** The heap overhead of a request or key. */
   private static final int OVERHEAD_BYTES = 200;
 
-  /** Up to here the memory is not worth counting. */
+  /** Transactions up to this size are not counted against the budget. */
   private static final int FREE_BYTES = 16 << 10;
 
   private final ConnectionMemory memory;
@@ -34,23 +34,22 @@ public final class OpenTransaction {
   private boolean refused;
   private boolean changed;
 
-  /** What the calls and keys have in the log. */
+  /** The size of the requests and keys in the log. */
   private long length;
 
-  /** What they take in memory, and how much of that {@link #memory} gave. */
+  /** Their size in memory, and how much of that {@link #memory} has granted. */
   private long bytes;
 
   private long granted;
 
-  /** Asks {@code memory} for what many calls need. */
   OpenTransaction(ConnectionMemory memory) {
     this.memory = memory;
   }
 
   /**
-   * What {@code EXEC} has to do.
+   * A closed transaction, as {@code EXEC} receives it.
    *
-   * @param refused whether one of the calls was refused, so that none is carried out
+   * @param refused whether one of the calls was refused, so that none is executed
    * @param changed whether a watched key is known to have changed
    */
   public record Ended(
@@ -61,12 +60,11 @@ public final class OpenTransaction {
     return open;
   }
 
-  /** From now on calls are put off. */
   public void open() {
     open = true;
   }
 
-  /** {@code EXEC} will carry out nothing, so others may have the memory. */
+  /** Aborts an open transaction and releases its memory: {@code EXEC} will execute nothing. */
   public void refuse() {
     refused = open;
     if (refused) {
@@ -76,7 +74,7 @@ public final class OpenTransaction {
     }
   }
 
-  /** Puts {@code call} off. The error says why it cannot be; then {@link #refuse} holds. */
+  /** Queues {@code call}, or returns the error and {@linkplain #refuse aborts} the transaction. */
   public Optional<RedisReply.Error> add(ParsedRequest call, ConnectionUser user) {
     Optional<RedisReply.Error> error = refusal(call, user);
     if (error.isEmpty() && refused) {
@@ -97,7 +95,7 @@ public final class OpenTransaction {
   private static Optional<RedisReply.Error> refusal(ParsedRequest call, ConnectionUser user) {
     List<Bytes> arguments = call.request().arguments();
     if (call.refusal().isPresent()) {
-      // As in Redis: what a known command's words mean is looked at when it is carried out.
+      // As in Redis, the arguments of a known command are validated only at execution.
       return arguments.isEmpty() || !CommandTable.accepts(arguments)
           ? call.refusal()
           : Optional.empty();
@@ -113,7 +111,7 @@ public final class OpenTransaction {
         : Optional.of(Refusals.forbidden(user, call.name()).reply());
   }
 
-  /** What asks all groups has no place in the log of one, nor has what must be waited for. */
+  /** Commands that span all groups, or that must be awaited, cannot go into one group's log. */
   private static Optional<RedisReply.Error> notWithin(ParsedRequest call, boolean refused) {
     return refused
         ? Optional.of(
@@ -123,9 +121,9 @@ public final class OpenTransaction {
   }
 
   /**
-   * Finds room for something.
+   * Reserves memory for a request or a watched key.
    *
-   * @param has what it has of the memory already, and leaves to the transaction
+   * @param has the memory that it already holds, which passes to the transaction
    */
   private Optional<RedisReply.Error> take(List<Bytes> arguments, long more, long has) {
     if (calls.size() + watched.size() >= RedisTransaction.PARTS_MAX) {
@@ -151,11 +149,7 @@ public final class OpenTransaction {
         RedisReply.Error.of("a transaction has at most %d %s".formatted(most, what)));
   }
 
-  /**
-   * Watches {@code key}, unless that is done already.
-   *
-   * @param revision that it has now
-   */
+  /** Watches {@code key} at its current {@code revision}, unless it is already watched. */
   public Optional<RedisReply.Error> watch(Watched key, long revision) {
     if (watched.containsKey(key)) {
       return Optional.empty();
@@ -177,7 +171,6 @@ public final class OpenTransaction {
     return !changed && watched.containsValue(0L);
   }
 
-  /** Takes note that a watched key has changed. */
   public void noteChange() {
     changed = true;
   }
@@ -187,7 +180,7 @@ public final class OpenTransaction {
     return changed;
   }
 
-  /** Closes it. What was put off keeps its memory until {@link #settle}. */
+  /** Closes the transaction. Its requests keep their memory until {@link #settle}. */
   public Ended end() {
     Ended ended = new Ended(calls, Map.copyOf(watched), refused, changed);
     calls = new ArrayList<>();
@@ -198,7 +191,7 @@ public final class OpenTransaction {
     return ended;
   }
 
-  /** Gives back memory that nothing needs any more; after each answer. */
+  /** Releases memory that is no longer needed; called after each reply. */
   public void settle() {
     if (!open && watched.isEmpty() && bytes > 0) {
       release();
@@ -212,7 +205,7 @@ public final class OpenTransaction {
     length = 0;
   }
 
-  /** Whether the client has begun something that takes the memory of others until it goes on. */
+  /** Whether the client holds shared memory until it continues its transaction. */
   public boolean isAwaited() {
     return granted > 0 && (open || !watched.isEmpty());
   }

@@ -9,18 +9,18 @@ import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
 
 /**
- * What waits for one client, counted in the memory for the answers of all. Most libraries send a
- * whole pipeline before they take the first reply, so there must be room for many; but who takes
- * none must not fill the memory of all. For one thread.
+ * Counts one client's unsent replies against the shared budget. Most libraries send a whole
+ * pipeline before they read, so many replies must fit; but a client that reads none must not
+ * exhaust the budget. For one thread.
  */
 public final class OutputBufferAccount {
-  /** So little is not worth counting. */
+  /** Output up to this size is not counted against the budget. */
   private static final int FREE_BYTES = 16 << 10;
 
-  /** So much every client may leave, unless there are thousands. */
+  /** Every client may leave this much unread, unless there are thousands. */
   private static final int ALWAYS_BYTES = 64 << 10;
 
-  /** With more, no further call is carried out: enough for a million short replies. */
+  /** Above this, execution pauses: enough for a million small replies. */
   private static final int BYTES_MAX = 8 << 20;
 
   private static final RedisReply.Error OVER_BUDGET =
@@ -32,25 +32,24 @@ public final class OutputBufferAccount {
   private long counted;
   private boolean closed;
 
-  /** Counts in {@code responses} what waits in {@code replies}. */
   public OutputBufferAccount(ReplyWriter replies, ByteBudget responses) {
     this.replies = replies;
     this.responses = responses;
   }
 
-  /** What to say to a call that has only read: {@code reply} if {@code replies} has room for it. */
+  /** Returns the {@code reply} of a read if it fits into the budget, otherwise an error. */
   public static RedisReply admitted(RedisReply reply, ByteBudget replies) {
     return hasCapacity(length(reply), replies) ? reply : OVER_BUDGET;
   }
 
-  /** Refuses, before anything is done, what may be answered with so many bytes. */
+  /** Rejects a request before execution if a reply of {@code bytes} would not fit. */
   public static void requireCapacity(long bytes, ByteBudget replies) {
     if (!hasCapacity(bytes, replies)) {
       throw new RedisSyntaxException(OVER_BUDGET);
     }
   }
 
-  /** Whether {@code call} may be carried out: a write's reply cannot be given up afterwards. */
+  /** Whether {@code call} may be executed: a write's reply cannot be dropped afterwards. */
   public static boolean hasCapacityFor(ParsedRequest call, ByteBudget replies) {
     return !call.writes()
         || !call.reads()
@@ -60,7 +59,7 @@ public final class OutputBufferAccount {
                 : Transaction.RESULTS_BYTES_MAX);
   }
 
-  /** Refuses {@code call} unless it {@link #hasCapacityFor has room}. */
+  /** Rejects {@code call} unless {@link #hasCapacityFor} holds. */
   public static void requireCapacityFor(ParsedRequest call, ByteBudget replies) {
     if (!hasCapacityFor(call, replies)) {
       throw new RedisSyntaxException(OVER_BUDGET);
@@ -99,14 +98,14 @@ public final class OutputBufferAccount {
     return bytes;
   }
 
-  /** Whether there may be one more; up to {@code share} bytes every client may leave. */
+  /** Whether another reply may be buffered; {@code share} is the connection's quota. */
   public boolean leavesCapacity(int share) {
     count();
     long bytes = replies.held();
     return bytes <= Math.min(ALWAYS_BYTES, share) || bytes <= BYTES_MAX && responses.isHalfFree();
   }
 
-  /** Counts what waits now; when there is more, and when the client has taken some. */
+  /** Updates the account; called after replies were buffered or sent. */
   public void count() {
     long bytes = closed || replies.held() <= FREE_BYTES ? 0 : replies.held();
     if (bytes > counted) {
@@ -117,12 +116,11 @@ public final class OutputBufferAccount {
     counted = bytes;
   }
 
-  /** Whether the heap is in danger, and this client leaves more than its {@code share}. */
+  /** Whether the budget is overdrawn, and this client has more than its {@code share} unread. */
   public boolean isTooMuch(int share) {
     return counted > Math.min(ALWAYS_BYTES, share) && responses.isOverdrawn();
   }
 
-  /** The client takes no more. */
   public void close() {
     closed = true;
     count();

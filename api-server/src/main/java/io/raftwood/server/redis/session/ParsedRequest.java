@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A request as it is understood; one of the last three is there.
+ * A parsed request; exactly one of the last three components is present.
  *
  * @param name the command's; empty if there is no such command
- * @param begunNanos when it was there, in the scale of {@link System#nanoTime}
+ * @param begunNanos when it arrived, in the scale of {@link System#nanoTime}
  * @param database the one that it was parsed for
- * @param data what the store is asked
+ * @param data a command for the store
  * @param own a command about the connection or the node
- * @param refusal why it is not carried out
+ * @param refusal why it is not executed
  */
 public record ParsedRequest(
     String name,
@@ -33,7 +33,7 @@ public record ParsedRequest(
     Optional<RedisCommand> data,
     Optional<LocalCommand> own,
     Optional<RedisReply.Error> refusal) {
-  /** Understands {@code request}; {@code commands} are those about connection and node. */
+  /** Parses {@code request}; {@code commands} are those about connection and node. */
   public static ParsedRequest of(
       Request request, Map<String, LocalCommand> commands, long begunNanos, int database) {
     if (request.refusal().isPresent()) {
@@ -68,14 +68,14 @@ public record ParsedRequest(
         Optional.of(refusal));
   }
 
-  /** The same in {@code selected}: a {@code SELECT} before it may have run since it was parsed. */
+  /** This request for {@code selected}: a {@code SELECT} may have run since it was parsed. */
   public ParsedRequest in(int selected) {
     return selected == database || own.isPresent()
         ? this
         : of(request, Map.of(), begunNanos, selected);
   }
 
-  /** The same request, which has {@code command} run for it. */
+  /** A copy of this request that executes {@code command}. */
   public ParsedRequest with(LocalCommand command) {
     return new ParsedRequest(
         name,
@@ -87,44 +87,42 @@ public record ParsedRequest(
         Optional.empty());
   }
 
-  /** The same, as if it had come at {@code nanos}. */
+  /** A copy of this request with the arrival time {@code nanos}. */
   public ParsedRequest begunAt(long nanos) {
     return new ParsedRequest(name, request, nanos, database, data, own, refusal);
   }
 
-  /** Whether it waits if there is nothing to take. */
+  /** Whether this is a blocking command. */
   public boolean blocks() {
     return data.flatMap(BlockingCall::of).isPresent();
   }
 
-  /** Whether it may change data. */
   public boolean writes() {
     return data.filter(RedisCommand::writes).isPresent();
   }
 
-  /** Whether it answers with data. */
+  /** Whether the reply contains data. */
   public boolean reads() {
     return !writes() || data.get().repliesWithValue();
   }
 
-  /** Whether its entry in the command table has {@code flag}. */
   public boolean has(CommandFlag flag) {
     return data.isPresent() && data.get().has(flag);
   }
 
-  /** Its key, if it is a {@code GET}. */
+  /** The key, if this is a {@code GET}. */
   public Optional<Bytes> getsKey() {
     return data.isPresent() && data.get() instanceof RedisRead.Get get
         ? Optional.of(get.key())
         : Optional.empty();
   }
 
-  /** Whether it looks at all keys. */
+  /** Whether this command scans all keys. */
   public boolean lists() {
     return data.filter(RedisListing.class::isInstance).isPresent();
   }
 
-  /** Whether it is carried out without neighbours: others would wait for their answers. */
+  /** Whether this request is never batched, because it would delay the others' replies. */
   public boolean isAlone() {
     return lists()
         || blocks()
@@ -132,12 +130,12 @@ public record ParsedRequest(
         || data.filter(RedisCommand::readsManyKeys).isPresent();
   }
 
-  /** Whether it is carried out even in the middle of a transaction. */
+  /** Whether this request is executed at once even inside a transaction. */
   public boolean isAtOnce() {
     return own.filter(command -> command.within() == Within.AT_ONCE).isPresent();
   }
 
-  /** Whether it can be carried out together with {@code first}, its predecessor. */
+  /** Whether this request can be batched with {@code first}, its predecessor. */
   public boolean joins(ParsedRequest first) {
     return data.isPresent() && !isAlone() && writes() == first.writes();
   }

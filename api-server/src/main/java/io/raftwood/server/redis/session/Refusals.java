@@ -6,19 +6,17 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.access.ConnectionUser;
 
-/** Who may call what. Pure functions. */
+/** The authentication and permission checks of commands. Pure functions. */
 public final class Refusals {
-  /** What is said to whom nobody knows. */
   private static final RedisReply.Error UNKNOWN_USER =
       new RedisReply.Error("NOAUTH", "Authentication required.");
 
-  /** What a node says that has just started. */
   public static final RedisReply.Error NOT_READY =
       new RedisReply.Error("TRYAGAIN", "the node is not ready yet, nothing was done");
 
   private Refusals() {}
 
-  /** What is said to {@code user}, who is not admitted. */
+  /** The error for a {@code user} who is not admitted. */
   public static RedisReply.Error stranger(ConnectionUser user) {
     return user.isUndecided() ? NOT_READY : UNKNOWN_USER;
   }
@@ -30,7 +28,7 @@ public final class Refusals {
     }
   }
 
-  /** Throws unless {@code user} may have {@code call} carried out, which is about data. */
+  /** Throws unless {@code user} may execute the data command {@code call}. */
   public static void requireData(ConnectionUser user, ParsedRequest call) {
     requireKnown(user);
     if (!isAllowed(user, call)) {
@@ -54,7 +52,7 @@ public final class Refusals {
     return call.has(CommandFlag.PREPARES_SCRIPT) && call.writes() && !user.may(Role.WRITE);
   }
 
-  /** What is said to {@code user}, who lacks a role for the command {@code name}. */
+  /** The error for a {@code user} who lacks a role for the command {@code name}. */
   public static RedisSyntaxException forbidden(ConnectionUser user, String name) {
     if (user.isUndecided()) {
       return new RedisSyntaxException(NOT_READY);

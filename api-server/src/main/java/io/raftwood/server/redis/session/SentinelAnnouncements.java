@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What one connection is told on the channels of Sentinel. Jedis leaves a dead master only when a
- * new one is announced. Nobody knows here which node a client uses, so a node announces itself
- * whenever any other one falls silent. Confined to the connection's I/O thread.
+ * The Sentinel announcements for one connection. Jedis leaves a dead master only when a new one is
+ * announced. A node does not know which node a client uses, so a node announces itself whenever any
+ * other one falls silent. Confined to the connection's I/O thread.
  */
 public final class SentinelAnnouncements {
   /** The master's name until a client asks for another one. */
   public static final String MASTER = "mymaster";
 
-  /** Lettuce subscribes to it at a Sentinel, and applications do at a master. */
+  /** Lettuce subscribes to this pattern at a Sentinel, and applications do at a master. */
   public static final Bytes EVERYTHING = Bytes.utf8("*");
 
   private static final Bytes SWITCH = Bytes.utf8("+switch-master");
@@ -30,7 +30,7 @@ public final class SentinelAnnouncements {
           new Topic(Kind.PATTERN, SWITCH),
           new Topic(Kind.PATTERN, Bytes.utf8("[-+]switch-master")));
 
-  /** What clients listen to. They are few, so a stranger cannot fill the memory with them. */
+  /** Sentinel's channels. They are few, so unauthenticated clients cannot fill the memory. */
   private static final Pattern NAMES =
       Pattern.compile(
           "\\*|switch-master|fix-slave-config|failover-end(-for-timeout)?|([-+]|\\[-\\+])"
@@ -43,13 +43,13 @@ public final class SentinelAnnouncements {
   /** Whether this node is to be announced as soon as it is ready. */
   private boolean due;
 
-  /** Whether anybody may subscribe to it, at any time. */
+  /** Whether {@code topic} is one of Sentinel's, to which any client may always subscribe. */
   public static boolean isOfSentinel(Topic topic) {
     return topic.kind() != Kind.SHARD
         && NAMES.matcher(UnknownCommand.shown(topic.name())).matches();
   }
 
-  /** The client has asked for the master {@code name}; if in vain, it waits to be told. */
+  /** Records a query for the master {@code name}; if it failed, an announcement is due. */
   public void asked(String name, boolean inVain) {
     master = name;
     due = inVain;

@@ -10,14 +10,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection as its client knows it: who uses it, what it is called. Confined to the connection's
- * I/O thread, but for {@link #line} and what it tells.
+ * The state of a connection: user, name, database and so on. Confined to the connection's I/O
+ * thread, except for {@link #line} and the fields that it shows.
  */
 public final class Session {
   /** The user of a client that sends only a password. */
   public static final String DEFAULT_USER = "default";
 
-  /** A scratch session has no thread: nothing that is tried on it may wait. */
+  /** A scratch session has no thread: commands that are tried on it must not wait. */
   private static final Executor NO_THREAD = Runnable::run;
 
   private final long id;
@@ -39,14 +39,7 @@ public final class Session {
   /** What the client says about itself. */
   private record Names(String connection, String library, String version) {}
 
-  /**
-   * The connection number {@code id}.
-   *
-   * @param client its address
-   * @param node where it has reached us
-   * @param memory for its requests
-   * @param executor hands tasks to the connection's I/O thread
-   */
+  /** Creates a session; {@code executor} hands tasks to the connection's I/O thread. */
   public Session(
       long id,
       InetSocketAddress client,
@@ -63,7 +56,7 @@ public final class Session {
     this.executor = executor;
   }
 
-  /** One like this, on which commands can be tried without effect. */
+  /** A copy of this session, on which commands can be tried without effect. */
   public Session scratch() {
     Session copy = new Session(id, client, node, user, memory, NO_THREAD);
     copy.names = names;
@@ -73,7 +66,7 @@ public final class Session {
     return copy;
   }
 
-  /** Whether commands are only tried on it, and must change nothing outside it. */
+  /** Whether this is a {@link #scratch} copy, whose commands must change nothing outside it. */
   public boolean isScratch() {
     return executor.equals(NO_THREAD);
   }
@@ -95,7 +88,6 @@ public final class Session {
     return user;
   }
 
-  /** For its requests. */
   public ConnectionMemory memory() {
     return memory;
   }
@@ -125,7 +117,6 @@ public final class Session {
     return names.version();
   }
 
-  /** The database that its commands are for. */
   public int database() {
     return database;
   }
@@ -142,7 +133,6 @@ public final class Session {
     return protocol;
   }
 
-  /** What was put off since {@code MULTI}. */
   public OpenTransaction transaction() {
     return transaction;
   }
@@ -151,17 +141,17 @@ public final class Session {
     return subscriptions;
   }
 
-  /** Whether it has subscribed to anything. */
+  /** Whether the client has any subscription. */
   public boolean listens() {
     return subscriptions.count() > 0;
   }
 
-  /** Whether it listens in a protocol that has no form of its own for messages. */
+  /** Whether the client has subscribed in RESP2, where messages look like replies. */
   public boolean onlyListens() {
     return listens() && protocol == ReplyWriter.FIRST_VERSION;
   }
 
-  /** Its blocking call that is under way; from any thread. */
+  /** The blocking request in flight; from any thread. */
   public Optional<BlockedCall> blockedCall() {
     return blockedCall;
   }
@@ -170,12 +160,12 @@ public final class Session {
     blockedCall = call;
   }
 
-  /** Whether it waits for its turn in such a call; from any thread. */
+  /** Whether that request is currently blocked; from any thread. */
   public boolean isBlocked() {
     return blockedCall.filter(BlockedCall::isBlocked).isPresent();
   }
 
-  /** As it was when it began. */
+  /** Restores the state of a new connection, for {@code RESET}. */
   public void reset() {
     transaction.end();
     subscriptions.clear();
@@ -186,7 +176,7 @@ public final class Session {
     protocol = ReplyWriter.FIRST_VERSION;
   }
 
-  /** Nothing more is carried out; the connection closes behind the last reply. */
+  /** Executes no further request; the connection closes after the last reply. */
   public void end() {
     ended = true;
   }
@@ -195,12 +185,12 @@ public final class Session {
     return ended;
   }
 
-  /** For {@link #line}, which other threads ask for. */
+  /** Caches the user's name for {@link #line}, which other threads call. */
   public void noteUser() {
     userName = user.isAsked() ? user.name().orElse("") : "";
   }
 
-  /** A certificate stands for a user without a login; it is known once the client has sent. */
+  /** Notes a user authenticated by certificate, who is known once the client has sent data. */
   public void noteCertificate() {
     if (userName.isEmpty() && user.isAsked()) {
       noteUser();
@@ -213,7 +203,7 @@ public final class Session {
     return noted.isEmpty() ? DEFAULT_USER : noted;
   }
 
-  /** What {@code CLIENT LIST} tells; from any thread. */
+  /** This connection's line in {@code CLIENT LIST}; from any thread. */
   public String line() {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos);
     return "id="
@@ -251,7 +241,7 @@ public final class Session {
     return flags.isEmpty() ? "N" : flags;
   }
 
-  /** An address as clients are told it. */
+  /** Formats {@code address} as {@code ip:port}. */
   public static String text(InetSocketAddress address) {
     return address.getAddress().getHostAddress() + ":" + address.getPort();
   }

@@ -18,17 +18,17 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 
 /**
- * The subscriptions that one connection has had confirmed, and the way of messages into its output.
- * Confined to the connection's I/O thread, but for {@link #count}.
+ * One connection's confirmed subscriptions, and the delivery of messages to its output. Confined to
+ * the connection's I/O thread, except for {@link #count}.
  */
 public final class Subscriptions {
-  /** Beyond this messages stay where all their receivers share one copy. */
+  /** Above this output size, messages stay queued, where all receivers share one copy. */
   private static final int OUTPUT_BYTES_MAX = 16 << 10;
 
   private final Session session;
   private final SentinelAnnouncements sentinel = new SentinelAnnouncements();
 
-  /** A hash table would keep its memory when they end. */
+  /** A tree, because a hash table would not shrink when subscriptions end. */
   private final Set<Topic> topics = new TreeSet<>();
 
   private final AtomicIntegerArray counts = new AtomicIntegerArray(Kind.values().length);
@@ -72,13 +72,13 @@ public final class Subscriptions {
     return List.copyOf(topics);
   }
 
-  /** The client is told now that it has subscribed. */
+  /** Adds {@code topic}, at the moment its confirmation is written. */
   public void add(Topic topic) {
     confirming = false;
     counts.addAndGet(topic.kind().ordinal(), topics.add(topic) ? 1 : 0);
   }
 
-  /** The client is told now that it has unsubscribed. */
+  /** Removes {@code topic}, at the moment its confirmation is written. */
   public void remove(Topic topic) {
     counts.addAndGet(topic.kind().ordinal(), topics.remove(topic) ? -1 : 0);
   }
@@ -102,7 +102,7 @@ public final class Subscriptions {
     confirming = true;
     return applied.exceptionallyComposeAsync(
         failure -> {
-          // Some groups may have sent messages, which a later attempt must not be taken to have.
+          // Some groups may have sent messages, which must not be attributed to a later attempt.
           confirming = false;
           return flush().thenCompose(done -> applied);
         },
@@ -186,7 +186,6 @@ public final class Subscriptions {
     out.bulk(message.payload());
   }
 
-  /** What the names of commands and messages of that kind begin with. */
   public static String prefix(Kind kind) {
     return switch (kind) {
       case CHANNEL -> "";

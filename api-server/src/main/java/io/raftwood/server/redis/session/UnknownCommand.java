@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
 
-/** What is said to a command that there is not, in Redis' words: some clients read them. */
+/** The error for an unknown command, in Redis' wording, which some clients parse. */
 public final class UnknownCommand {
   private static final int SHOWN_MAX = 128;
 

@@ -30,7 +30,7 @@ record LockScriptFallback(RedisStore store, NodeScripts scripts) {
   private static final RedisReply NOT_THE_OWNER = new RedisReply.Number(0);
   private static final int ATTEMPTS = 10;
 
-  /** A script with what it is called with. */
+  /** A script and its arguments. */
   private record Run(LockScript script, Bytes key, List<Bytes> arguments, RequestOptions options) {}
 
   /**
@@ -43,7 +43,7 @@ record LockScriptFallback(RedisStore store, NodeScripts scripts) {
         script.ifPresent(known -> scripts.keep(arguments.get(1)));
         yield script.map(known -> run(known, arguments, options));
       }
-      // That of a script which this node has arrives as EVAL.
+      // An EVALSHA of a script that this node has arrives as EVAL.
       case "evalsha" -> Optional.of(done(RedisErrors.NO_SCRIPT));
       case "script" -> script(arguments).map(LockScriptFallback::done);
       default -> Optional.empty();
@@ -62,7 +62,7 @@ record LockScriptFallback(RedisStore store, NodeScripts scripts) {
     };
   }
 
-  /** After the script come the number of keys, the keys, and arguments. */
+  /** In {@code arguments} the script is followed by the number of keys, the keys and the rest. */
   private CompletableFuture<RedisReply> run(
       LockScript script, List<Bytes> arguments, RequestOptions options) {
     if (RedisNumbers.whole(arguments.get(2)).orElseThrow() != 1 || arguments.size() < 5) {

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * too low, or the user may not write. Libraries load them when they connect. Thread-safe.
  */
 public final class NodeScripts {
-  /** With more, all are forgotten: clients send again what they need. */
+  /** Above this count all scripts are dropped: clients resend those that they need. */
   private static final int LOADED_MAX = 1000;
 
   private static final Bytes EVAL = Bytes.utf8("eval");
@@ -37,7 +37,7 @@ public final class NodeScripts {
     return LockScript.of(text).map(script -> keep(text));
   }
 
-  /** The same for a text that is known to be the script of a lock. */
+  /** Like {@link #load}, for a text that is known to be the script of a lock. */
   String keep(Bytes text) {
     String sha = LockScript.digest(text);
     if (texts.size() >= LOADED_MAX && !texts.containsKey(sha)) {
@@ -59,7 +59,7 @@ public final class NodeScripts {
     if (texts.isEmpty()) {
       return command;
     }
-    // The first EVAL stores the script. More could make a transaction too long for the log.
+    // The first EVAL stores the script. More could make a transaction too large for the log.
     Set<String> sent = new HashSet<>();
     return command instanceof RedisTransaction transaction
         ? new RedisTransaction(

@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A store that reads much where nobody waits for the thread. Each connection has one such read at
- * most, so they only wait for their turn there. Nobody knows before how large an object is, and
- * most are small: so the first look may only be a short one.
+ * A store that moves long reads off the I/O threads. Each connection has at most one such read, so
+ * they are simply queued. An object's size is not known in advance, and most are small: so a read
+ * is first tried with a limit on its work.
  *
- * @param handedOver bounds the long replies that wait for their I/O threads, which encode them more
- *     slowly than they are read
+ * @param handedOver bounds the large replies that wait for their I/O threads, which encode them
+ *     more slowly than they are read
  */
 public record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget handedOver)
     implements DelegatingRedisStore {
@@ -65,7 +65,7 @@ public record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudg
     return !isOfAnySize(read) && !read.readsMoreThanItReplies();
   }
 
-  /** Whether it is a read whose work shows only when it runs. */
+  /** Whether {@code command} is a read whose cost shows only when it runs. */
   private static boolean isOfAnySize(RedisCommand command) {
     return InDatabase.unwrap(command) instanceof RedisRead.OfObjects read && !read.isShort()
         || command instanceof GenericCommand && !command.writes();
@@ -80,7 +80,7 @@ public record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudg
         : new RedisRead.IfShort((RedisRead.OfObjects) read);
   }
 
-  /** What writes is carried out elsewhere anyway. */
+  /** A transaction that writes runs off the I/O thread anyway. */
   private static boolean mayBeLong(RedisTransaction calls) {
     return !calls.writes()
         && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
@@ -90,7 +90,7 @@ public record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudg
 
   private CompletableFuture<Replicated<RedisReply>> replyOf(
       RedisCommand read, Replicated<RedisReply> reply, RequestOptions options) {
-    // What travelled with others is asked again alone: long replies must not wait for each other.
+    // A bundled read is retried alone: large replies must not wait for each other.
     return reply.value().equals(RedisErrors.LONG) && options.bundle().isEmpty()
         ? executeApart(read, options)
         : CompletableFuture.completedFuture(reply);

@@ -96,7 +96,7 @@ public final class ScriptGuard implements DelegatingRedisStore {
     return done;
   }
 
-  /** A user who may only read cannot pause the script for those who write. */
+  /** Includes the mode, so that a read-only user cannot pause a script for writers. */
   private static String name(GenericCommand script) {
     return sha(script) + script.writes();
   }
