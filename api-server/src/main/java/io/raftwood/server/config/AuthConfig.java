@@ -3,7 +3,7 @@ package io.raftwood.server.config;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Users of the HTTP port. */
+/** Settings of client authentication, for HTTP and Redis. */
 public record AuthConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

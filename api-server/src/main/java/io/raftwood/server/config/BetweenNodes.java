@@ -1,14 +1,14 @@
 package io.raftwood.server.config;
 
-/** How a node speaks with the others; the passes from plain connections to TLS, in order. */
+/** The TLS mode between nodes; the stages of a migration from plain connections, in order. */
 public enum BetweenNodes {
   /** {@link #REQUIRE} with certificates, else {@link #OFF}. */
   AUTO,
   /** Plain connections only. */
   OFF,
-  /** Takes both, opens plain ones. */
+  /** Accepts plain and TLS connections, opens plain ones. */
   ACCEPT,
-  /** Takes both, opens TLS. */
+  /** Accepts plain and TLS connections, opens TLS. */
   DIAL,
   /** TLS only. */
   REQUIRE

@@ -6,7 +6,7 @@ import static io.raftwood.server.config.Units.MIB;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** This node's part in the cache. */
+/** Settings of the cache on this node. */
 public record CacheConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

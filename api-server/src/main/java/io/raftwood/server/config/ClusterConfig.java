@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the cluster is made of at its birth. */
+/** Settings of a new cluster: its name, initial nodes and data groups. */
 public record ClusterConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

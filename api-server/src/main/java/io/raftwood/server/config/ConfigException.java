@@ -7,12 +7,10 @@ package io.raftwood.server.config;
 public final class ConfigException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  /** With {@code message} as the whole explanation. */
   public ConfigException(String message) {
     super(message);
   }
 
-  /** With {@code message} as the whole explanation, caused by {@code cause}. */
   public ConfigException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * <p>A key that no setting has is an error, in the file, in a flag, and in a variable whose name
  * begins with a section's ({@code RAFTWOOD_HTTP_}) or resembles a setting's ({@code
- * RAFTWOOD_HTTPPORT}); other {@code RAFTWOOD_} variables belong to somebody else and are left
+ * RAFTWOOD_HTTPPORT}); other {@code RAFTWOOD_} variables belong to other programs and are left
  * alone.
  */
 public final class ConfigLoader {
@@ -42,7 +42,7 @@ public final class ConfigLoader {
     return loader.resolve();
   }
 
-  /** The launcher has turned the limit into bytes, and given a quarter of them to the heap. */
+  /** The launcher has converted the limit to bytes, and given a quarter of them to the heap. */
   private void addMemoryLimit(String bytes) {
     if (bytes.matches("[0-9]{1,13}")) {
       long limitMib = Long.parseLong(bytes) / Units.MIB;

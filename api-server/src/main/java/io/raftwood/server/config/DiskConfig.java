@@ -1,6 +1,6 @@
 package io.raftwood.server.config;
 
-/** How much of its disk the node leaves free. */
+/** Thresholds for free disk space, and the quota. */
 public record DiskConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 
@@ -43,7 +43,7 @@ public record DiskConfig(SettingValues values) {
     return values.get(QUOTA);
   }
 
-  /** Checks that the alarm comes first. */
+  /** Checks that the alarm is raised before writes are rejected. */
   public DiskConfig {
     long alarmFree = values.get(ALARM_FREE);
     long minFree = values.get(MIN_FREE);

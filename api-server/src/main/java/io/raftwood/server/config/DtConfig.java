@@ -1,6 +1,6 @@
 package io.raftwood.server.config;
 
-/** The trees that are created through this node. */
+/** Settings of the trees that are created through this node. */
 public record DtConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

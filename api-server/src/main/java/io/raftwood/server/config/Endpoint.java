@@ -13,7 +13,6 @@ public record Endpoint(String host, int port) {
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252})");
   private static final Pattern LOOPBACK_V4 = Pattern.compile("127(\\.[0-9]{1,3}){3}");
 
-  /** Checks both parts. */
   public Endpoint {
     if (!isHost(host) || port < 1 || port > 65_535) {
       throw new ConfigException("'" + host + ":" + port + "' is not host:port");
@@ -41,13 +40,12 @@ public record Endpoint(String host, int port) {
 
   /**
    * Whether {@code host} names this machine alone, judged by its spelling: a lookup could change
-   * its answer between this check and the bind.
+   * its result between this check and the bind.
    */
   public static boolean isLoopback(String host) {
     return host.toLowerCase(Locale.ROOT).equals("localhost") || LOOPBACK_V4.matcher(host).matches();
   }
 
-  /** {@code host:port}. */
   @Override
   public String toString() {
     return host + ":" + port;

@@ -4,13 +4,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * A setting's text as somebody wrote it.
+ * A setting's text as the operator wrote it.
  *
  * @param text not yet parsed
  * @param origin where it was written, for people: {@code raftwood.yaml:12}
  */
 record GivenValue(String text, String origin) {
-  /** The same as a path that, if it is relative, starts where {@code file} is. */
+  /** This value as a path, resolved against the directory of {@code file}. */
   GivenValue besides(Path file) {
     try {
       return text.isEmpty()

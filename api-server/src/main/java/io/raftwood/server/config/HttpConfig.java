@@ -143,7 +143,7 @@ public record HttpConfig(SettingValues values) {
     long bytesInFlightMax = values.get(BYTES_IN_FLIGHT_MAX);
     Duration staleFallbackAfter = values.get(STALE_FALLBACK_AFTER);
     Duration requestTimeout = values.get(REQUEST_TIMEOUT);
-    // A file written for builds whose longest body is one byte shorter must still start the node.
+    // A file written for builds whose maximum body is one byte smaller must still be valid.
     if (values.get(BODY_MAX) == 32 * MIB && bytesInFlightMax == 32 * MIB - 1) {
       values = values.with(BODY_MAX, bytesInFlightMax);
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How closely the hustdb API follows the original. */
+/** Settings of the hustdb API, including how closely it follows the original. */
 public record HustdbConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

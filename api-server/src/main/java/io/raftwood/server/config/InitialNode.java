@@ -3,7 +3,7 @@ package io.raftwood.server.config;
 import java.util.regex.Pattern;
 
 /**
- * One node of a cluster at its birth.
+ * One of the initial nodes of a new cluster.
  *
  * @param name stable, 1..64 characters of {@code [A-Za-z0-9_.-]}
  * @param http where clients reach it
@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 public record InitialNode(String name, Endpoint http, Endpoint raft) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
 
-  /** Checks the name. */
   public InitialNode {
     if (!isName(name)) {
       throw new ConfigException("'" + name + "' is not a name of 1..64 characters A-Za-z0-9_.-");

@@ -32,7 +32,7 @@ public final class KeySuggestion {
     return key.substring(key.lastIndexOf('.') + 1);
   }
 
-  /** Insertions, deletions, replacements and swaps of neighbours that turn {@code a} into b. */
+  /** The edit distance, in which a swap of adjacent characters counts as one edit. */
   public static int distance(String a, String b) {
     int[][] cost = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The log. */
+/** Settings of logging. */
 public record LogConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 
@@ -50,13 +50,13 @@ public record LogConfig(SettingValues values) {
     return values.get(SLOW_REQUESTS);
   }
 
-  /** How important an event is. */
+  /** The log level. */
   public enum Level {
     /** Every step, for a developer of the part. */
     TRACE,
     /** What a developer needs to follow a request. */
     DEBUG,
-    /** What an operator wants to have seen. */
+    /** Normal events that interest an operator. */
     INFO,
     /** What an operator should look at. */
     WARN,
@@ -64,7 +64,7 @@ public record LogConfig(SettingValues values) {
     ERROR
   }
 
-  /** How an event is written. */
+  /** The log format. */
   public enum Format {
     /** One line of text. */
     TEXT,

@@ -3,7 +3,7 @@ package io.raftwood.server.config;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Who this node is. */
+/** The node's name, data directory and other node-wide settings. */
 public record NodeConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

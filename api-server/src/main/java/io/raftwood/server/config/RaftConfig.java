@@ -6,7 +6,7 @@ import static io.raftwood.server.config.Units.MIB;
 
 import java.time.Duration;
 
-/** Replication. */
+/** Settings of Raft replication. */
 public record RaftConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All that one node is told before it starts. */
+/** The complete configuration of one node. */
 public record ServerConfig(
     NodeConfig node,
     HttpConfig http,
@@ -21,7 +21,7 @@ public record ServerConfig(
     AuthConfig auth,
     DtConfig dt,
     LogConfig log) {
-  /** Checks what no single concern can: who may listen where, and that the node is a member. */
+  /** Checks the rules that span sections: listening addresses, ports and membership. */
   public ServerConfig {
     if (!node.insecure()) {
       if (!auth.enabled()) {
@@ -71,8 +71,8 @@ public record ServerConfig(
   }
 
   /**
-   * The nodes of the cluster at its birth: the configured ones, or this node alone under its
-   * listening addresses.
+   * The cluster's initial nodes: the configured ones, or this node alone under its listening
+   * addresses.
    */
   public List<InitialNode> initialNodes() {
     if (!cluster.initialNodes().isEmpty()) {

@@ -17,12 +17,11 @@ public record Setting<T>(String key, SettingType<T> type, String defaultText, St
     return "RAFTWOOD_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
-  /** The default. */
   public T defaultValue() {
     return parse(defaultText);
   }
 
-  /** Its form and range in a few words: {@code 1..65535}. */
+  /** The allowed form and range, briefly: {@code 1..65535}. */
   public String range() {
     return type.range();
   }

@@ -1,7 +1,7 @@
 package io.raftwood.server.config;
 
 /**
- * How the text of a setting becomes a value and what values it may have.
+ * The type of a setting: its parser, its formatter and its range.
  *
  * @param <T> the value's type; values are immutable
  */

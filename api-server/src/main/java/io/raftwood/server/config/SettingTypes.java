@@ -23,7 +23,7 @@ final class SettingTypes {
     return new Plain<>(range, Function.identity(), Function.identity(), allowed);
   }
 
-  /** As {@link #text}; the empty text stands for none. */
+  /** Like {@link #text}, but the empty text stands for none. */
   static SettingType<Optional<String>> optionalText(String range, Predicate<String> allowed) {
     return new Plain<>(
         range,
@@ -47,12 +47,11 @@ final class SettingTypes {
         value -> true);
   }
 
-  /** {@code true} or {@code false}. */
   static SettingType<Boolean> flag() {
     return new Plain<>("true or false", SettingTypes::parseFlag, String::valueOf, value -> true);
   }
 
-  /** The same, or nothing. */
+  /** Like {@link #flag}, but the empty text stands for none. */
   static SettingType<Optional<Boolean>> optionalFlag() {
     return new Plain<>(
         "true or false, or empty",
@@ -61,7 +60,6 @@ final class SettingTypes {
         value -> true);
   }
 
-  /** A whole number. */
   static SettingType<Integer> integer(int min, int max) {
     return new Plain<>(
         min + ".." + max,
@@ -163,7 +161,6 @@ final class SettingTypes {
     return Arrays.stream(text.split(",", -1)).map(String::strip);
   }
 
-  /** A type made of its four parts. */
   private record Plain<T>(
       String range, Function<String, T> parser, Function<T, String> printer, Predicate<T> allowed)
       implements SettingType<T> {

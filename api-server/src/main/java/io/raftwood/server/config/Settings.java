@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * The table of all settings: the single source for the loader, {@code config print}, {@code
- * docs/operations/configuration.md} and the tests of the defaults. Its rows stand in the record of
- * each section of the configuration file.
+ * docs/operations/configuration.md} and the tests of the defaults. The settings are declared in the
+ * record of each section of the configuration file.
  */
 public final class Settings {
   private static final List<Setting<?>> ALL =
@@ -38,7 +38,6 @@ public final class Settings {
     return ALL;
   }
 
-  /** The setting called {@code key}. */
   public static Optional<Setting<?>> find(String key) {
     for (Setting<?> setting : ALL) {
       if (setting.key().equals(key)) {

@@ -51,7 +51,6 @@ public final class SettingsDocument {
 
   private SettingsDocument() {}
 
-  /** The page. */
   public static String markdown() {
     StringBuilder page = new StringBuilder(HEAD);
     for (Setting<?> setting : Settings.all()) {

@@ -6,7 +6,7 @@ import static io.raftwood.server.config.Units.MIB;
 
 import java.time.Duration;
 
-/** What all tablets of the node share. */
+/** Settings of the RocksDB storage that all tablets of the node share. */
 public record StorageConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

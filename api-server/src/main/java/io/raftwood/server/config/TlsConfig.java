@@ -57,7 +57,7 @@ public record TlsConfig(SettingValues values) {
     return values.get(BETWEEN_NODES);
   }
 
-  /** Those whose relative paths start at the configuration file. */
+  /** The settings whose relative paths are resolved against the configuration file. */
   static final List<Setting<Optional<Path>>> FILES =
       List.of(
           CA,

@@ -47,7 +47,7 @@ public final class Units {
   }
 
   /**
-   * Reads a time; the unit must be said.
+   * Parses a duration; the unit is required.
    *
    * @throws ConfigException when {@code text} has another form or is above 63 bits of ms
    */

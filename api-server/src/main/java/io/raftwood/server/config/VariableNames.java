@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the variables that begin with {@code RAFTWOOD_} mean: a setting, a setting that was
- * mistyped, or something of somebody else's.
+ * Classifies the environment variables that begin with {@code RAFTWOOD_}: a setting, a mistyped
+ * setting, or another program's variable.
  */
 final class VariableNames {
   private static final String PREFIX = "RAFTWOOD_";
   private static final int DISTANCE_MAX = 2;
 
-  /** As many letters may be wrong as the name has fours: short names resemble each other anyway. */
+  /** One typo is allowed per four letters: short names resemble each other anyway. */
   private static final int LETTERS_FOR_ONE_WRONG = 4;
 
   /** Kubernetes tells every container of a pod where services are, also of one named raftwood. */

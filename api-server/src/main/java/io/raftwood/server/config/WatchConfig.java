@@ -3,7 +3,7 @@ package io.raftwood.server.config;
 import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.MIB;
 
-/** What this node does for those who watch changes. */
+/** Settings of the watch service. */
 public record WatchConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 

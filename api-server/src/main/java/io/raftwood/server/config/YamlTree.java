@@ -38,7 +38,7 @@ public final class YamlTree {
     options.setMaxAliasesForCollections(ALIASES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
     try (TextLines lines = TextLines.of(file, CODE_POINTS_MAX)) {
-      // Not by the class Yaml, which loads all that constructs and writes objects too.
+      // Avoids the class Yaml, which also loads the classes that construct and write objects.
       ParserImpl parser = new ParserImpl(new StreamReader(lines.rest()), options);
       return Optional.ofNullable(new Composer(parser, new Resolver(), options).getSingleNode());
     } catch (UnreadableTextException e) {

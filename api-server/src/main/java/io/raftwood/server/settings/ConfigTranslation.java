@@ -41,14 +41,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** From the operator's configuration to the settings of each part. */
+/** Translates the operator's configuration into the settings of each component. */
 public final class ConfigTranslation {
   private static final long SNAPSHOT_LOG_BYTES = 128L << 20;
   private static final long CACHE_SNAPSHOT_LOG_BYTES = 32L << 20;
 
   /**
-   * So many clients travel together. With 256 connections a put costs 61 us if they do and 81 if
-   * they are two groups, which come apart further.
+   * Commands per batch. With 256 connections a put costs 61 us if they share one entry, and 81 us
+   * if they form two batches, which then fragment further.
    */
   private static final int FULL_ENTRY_COMMANDS = 256;
 
@@ -56,7 +56,7 @@ public final class ConfigTranslation {
 
   private ConfigTranslation() {}
 
-  /** Two on two processors wake each other: a put and a get cost a seventh more. */
+  /** Two I/O threads on two processors wake each other: a put and a get cost a seventh more. */
   private static int ioThreads() {
     return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
   }
@@ -114,7 +114,7 @@ public final class ConfigTranslation {
         config.http().host(), port, identity.forClients(), config.https().clientCertificates());
   }
 
-  /** How clients of Redis reach the node: under the rules of HTTP. */
+  /** The settings of the Redis ports, which follow the host and TLS settings of HTTP. */
   public static RedisSettings redis(ServerConfig config, Optional<TlsIdentity> identity) {
     RedisConfig redis = config.redis();
     return new RedisSettings(
@@ -140,7 +140,7 @@ public final class ConfigTranslation {
   }
 
   /**
-   * Who the node is to others and whom it trusts, if it has a certificate.
+   * The node's TLS identity and trusted CAs, if it has a certificate.
    *
    * @throws StartFailedException when a file cannot be used
    */
@@ -232,7 +232,7 @@ public final class ConfigTranslation {
     return config.http().staleFallbackAfter();
   }
 
-  /** By then a dead leader has a successor, with the usual timeout; asking sooner does no harm. */
+  /** After this silence a dead leader usually has a successor; asking sooner does no harm. */
   public static Duration leaderSilence(ServerConfig config) {
     return config.raft().electionTimeout().plusMillis(500);
   }

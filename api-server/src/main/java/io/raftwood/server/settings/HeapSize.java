@@ -2,7 +2,7 @@ package io.raftwood.server.settings;
 
 import java.util.Optional;
 
-/** What a node needs of the Java heap. Pure functions. */
+/** The minimum Java heap of a node. Pure functions. */
 public final class HeapSize {
   /** For caches, and for the copies of the largest entry while it is replicated and applied. */
   private static final long BASE_BYTES = 416L << 20;
@@ -11,8 +11,8 @@ public final class HeapSize {
 
   /**
    * A warning if {@code heapBytes} are too few. A follower cannot refuse a committed entry: with
-   * too small a heap it would end there, and again at every start. It is no refusal, because a node
-   * that has only small values runs well, and must start after an upgrade.
+   * too small a heap it would end there, and again at every start. The node starts anyway, because
+   * a node that has only small values runs well, and must start after an upgrade.
    *
    * @param watchBytes what the newest changes and events take
    */

@@ -1,2 +1,2 @@
-/** What the parts of a node are started with: made from the configuration, or refused. */
+/** The startup settings of a node's components, derived from its configuration. */
 package io.raftwood.server.settings;
