@@ -17,7 +17,7 @@ final class GarbageLimit {
 
   private final long slackBytesMin;
 
-  /** Stands for the live data: a collection frees its garbage only over the following pauses. */
+  /** Estimates the live data: a collection frees its garbage only over the following pauses. */
   private long lowestBytes = Long.MAX_VALUE;
 
   GarbageLimit(long heapBytes) {
@@ -50,9 +50,7 @@ final class GarbageLimit {
     }
   }
 
-  /**
-   * Takes a sample of the old generation; whether it has grown enough since the last collection.
-   */
+  /** Samples the old generation; true if it has grown enough since the last collection. */
   boolean isCollectionDue(long usedBytes) {
     boolean due = usedBytes - lowestBytes > Math.max(slackBytesMin, lowestBytes / 3);
     lowestBytes = due ? usedBytes : Math.min(lowestBytes, usedBytes);

@@ -31,7 +31,7 @@ record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
     implements BackupViews.Source, WriteHolds.Replicas {
   private static final int ID_BYTES = 16;
 
-  /** Views of the replicas; {@code membership} ticks for them. */
+  /** Creates the views of the replicas; {@code membership} runs their periodic task. */
   BackupViews views(NodeMembership membership, PrometheusRegistry registry) {
     SecureRandom random = new SecureRandom();
     BackupViews views =
@@ -50,7 +50,7 @@ record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
     return views;
   }
 
-  /** Followers too: one may come to lead meanwhile. */
+  /** Holds writes on followers too: one may become the leader meanwhile. */
   @Override
   public Map<String, CompletableFuture<Long>> holdWrites(CompletableFuture<Void> end) {
     return cluster.map().stream()

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * What this node shows of all groups, and serves to other nodes of its own.
+ * The change feeds of all groups on this node; other nodes fetch from its replicas.
  *
  * @param records changes of records
  * @param objects messages and events of Redis keys

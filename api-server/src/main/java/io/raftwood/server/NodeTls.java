@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS towards the other nodes: who they are says the cluster map, and the configuration as long as
- * this node has no map.
+ * TLS between nodes. Peers are identified by the cluster map, or by the configuration while this
+ * node has no map.
  */
 public final class NodeTls implements PeerNames {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
@@ -34,7 +34,7 @@ public final class NodeTls implements PeerNames {
     this.cluster = cluster;
   }
 
-  /** As {@code config} wants it; empty if this node speaks plain only. */
+  /** The TLS setup that {@code config} asks for; empty if this node uses plain connections only. */
   public static Optional<PeerTls> of(
       ServerConfig config, Optional<TlsIdentity> identity, ClusterDirectory cluster) {
     TlsMigrationStage pass = TlsMigrationStage.valueOf(config.tls().betweenNodes().name());
@@ -50,7 +50,7 @@ public final class NodeTls implements PeerNames {
                 new NodeTls(ConfigTranslation.plan(config), cluster)));
   }
 
-  /** What {@code /readyz?verbose} says of it; nothing on a node without certificates. */
+  /** The TLS line of {@code /readyz?verbose}; none on a node without certificates. */
   static List<HealthCheck> checks(ServerConfig config) {
     if (!config.tls().certified()) {
       return List.of();

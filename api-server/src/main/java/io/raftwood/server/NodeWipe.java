@@ -4,7 +4,7 @@ import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.server.config.ServerConfig;
 
-/** Empties the disk of a node that does not run. */
+/** The wipe of a stopped node's data directory. */
 public final class NodeWipe {
   private NodeWipe() {}
 

@@ -33,7 +33,7 @@ public final class ServerMain {
   /** The cluster refuses this node or its disk. */
   public static final int EXIT_REFUSED = 4;
 
-  /** A fault: the node must not go on. The supervisor restarts it. */
+  /** A fatal fault. The supervisor restarts the node. */
   public static final int EXIT_FAULT = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);
@@ -124,8 +124,8 @@ public final class ServerMain {
   }
 
   /**
-   * A node that cannot start or is refused ends at once: a stop in order would first wait for the
-   * requests of those who ask meanwhile.
+   * A node that cannot start or is refused halts at once: a graceful shutdown would first wait for
+   * the client requests that have arrived meanwhile.
    */
   private static void awaitStart(
       CompletableFuture<JoinOutcome> joined, CompletableFuture<Void> signal) {

@@ -45,20 +45,18 @@ import org.slf4j.LoggerFactory;
 /**
  * One node: everything that runs in a process, made and started in order, stopped in reverse.
  *
- * <p>Order of the start: data directory (identity, lock), storage, Raft port, HTTP port (answers
- * {@code /livez}, not ready yet), handshake with the other nodes, replicas. The warm-up runs beside
- * the last two.
+ * <p>Order of the start: data directory (identity, lock), storage, Raft port, HTTP port (serves
+ * {@code /livez}, not ready yet), handshake with the other nodes, replicas. The warm-up runs
+ * concurrently with the last two.
  */
 public final class ServerNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerNode.class);
 
-  /** Where the tablets are in the data directory. */
   public static final String TABLETS = "tablets";
 
-  /** Where the Raft state is in the data directory. */
   public static final String RAFT = "raft";
 
-  /** What a node keeps in its data directory beside its identity. */
+  /** The entries of a node's data directory besides its identity. */
   public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT, NodeSeeds.DIRECTORY);
 
   private static final Duration DRAIN_TIME = Duration.ofSeconds(10);
@@ -143,7 +141,7 @@ public final class ServerNode implements AutoCloseable {
         .thenApply(node.cache::entered);
   }
 
-  /** Hands leadership over and lets requests under way end. Blocks. */
+  /** Transfers leadership and lets requests in flight finish. Blocks. */
   void drain() {
     if (!warmUp.isUnderWay()) {
       handover.awaitWarmSuccessors();

@@ -10,7 +10,7 @@ import io.raftwood.watch.NodeChanges;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** What {@code /metrics} tells of changes, and of how far back they reach. */
+/** Metrics of the change feed, including how far back its history reaches. */
 public final class ChangeMetrics {
   private static final double MILLIS = 1000;
 

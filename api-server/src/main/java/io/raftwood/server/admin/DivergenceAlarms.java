@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies that this node found to contradict each other: counted, logged, and shown as alarms until
- * the records are found equal again, a check finds the group's replicas equal, or one of the two
- * nodes has a new incarnation. Lost with the process. Thread-safe.
+ * Alarms for records that this node found to differ between replicas. They are counted, logged, and
+ * shown as alarms until the records are found equal again, a check finds the group's replicas
+ * equal, or one of the two nodes has a new incarnation. Lost with the process. Thread-safe.
  */
 public final class DivergenceAlarms implements DivergenceListener {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceAlarms.class);
@@ -76,7 +76,7 @@ public final class DivergenceAlarms implements DivergenceListener {
     log(id, found);
   }
 
-  /** The replicas of {@code group} were equal at the log index {@code index}. */
+  /** Clears the alarms of {@code group} up to {@code index}, at which its replicas were equal. */
   void equal(String group, long index) {
     open.values().removeIf(alarm -> alarm.group().equals(group) && alarm.index() <= index);
   }
@@ -164,7 +164,7 @@ public final class DivergenceAlarms implements DivergenceListener {
         + ")";
   }
 
-  /** Short, however long the name is. */
+  /** A digest, so that the key is small however large the record's name is. */
   private static String key(String group, RecordId id) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -175,7 +175,7 @@ public final class DivergenceAlarms implements DivergenceListener {
     }
   }
 
-  /** One record's copies that were found to differ, on nodes of these incarnations. */
+  /** An open alarm: a record differs between these incarnations of two nodes. */
   private record Open(
       String group,
       long index,

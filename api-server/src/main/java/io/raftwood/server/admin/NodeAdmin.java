@@ -45,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What this node answers to operators, from its own replicas and what the others report. */
+/** The admin API of this node, served from its own replicas and the other nodes' reports. */
 public final class NodeAdmin implements ClusterAdmin {
   private final String self;
   private final ClusterDirectory cluster;
@@ -84,7 +84,7 @@ public final class NodeAdmin implements ClusterAdmin {
   }
 
   /**
-   * What operators have done.
+   * The services that execute operator requests.
    *
    * @param changes of nodes, placement and leadership
    * @param growth of the data groups
@@ -104,14 +104,14 @@ public final class NodeAdmin implements ClusterAdmin {
       NodeHistory history) {}
 
   /**
-   * What watches over the node.
+   * The node's monitors.
    *
    * @param hashes compares replicas
    * @param readiness whether the node can serve
-   * @param lag which nodes' copies are not up to date
-   * @param alarms copies that contradict each other
-   * @param disks with little room, and nodes that are down
-   * @param meta the way to the meta group
+   * @param lag the replication lag of voters
+   * @param alarms for divergent replicas
+   * @param disks alarms for low disk space and for nodes that are down
+   * @param meta access to the meta group
    * @param levels the cluster's feature level
    */
   public record Watches(
@@ -206,7 +206,7 @@ public final class NodeAdmin implements ClusterAdmin {
     return operations.controls();
   }
 
-  /** Those of a node that was removed are still on the board. */
+  /** Whether {@code node} is in the map: a removed node's reports stay on the board. */
   private boolean listed(String node) {
     return cluster.map().map(map -> map.node(node).isPresent()).orElse(true);
   }

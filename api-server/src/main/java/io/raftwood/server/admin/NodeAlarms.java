@@ -21,15 +21,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that are down, disks with little room, as the nodes' reports tell, the groups that refuse
- * writes here for it, a cache that cannot begin, and replicas that have contained an exception or
- * are quarantined.
+ * Alarms for nodes that are down or report low disk space, groups that reject writes here for lack
+ * of space, a cache that cannot start, and replicas that have contained an exception or are
+ * quarantined.
  *
- * @param cluster whose nodes they are
- * @param replicas of this node
- * @param self this node
- * @param disk of this node
- * @param cacheExpected whether there should be a cache by now
+ * @param cacheExpected whether the cache should be running by now
  */
 public record NodeAlarms(
     ClusterDirectory cluster,
@@ -37,7 +33,7 @@ public record NodeAlarms(
     String self,
     DiskGuard disk,
     BooleanSupplier cacheExpected) {
-  /** Those of this moment; {@code nodes} is all that is known of each. */
+  /** The current alarms, given the health of all {@code nodes}. */
   List<Alarm> alarms(List<NodeHealth> nodes) {
     List<Alarm> alarms = new ArrayList<>();
     for (NodeHealth node : nodes) {
@@ -73,7 +69,7 @@ public record NodeAlarms(
     return alarms;
   }
 
-  /** Cache groups that do not run, and for which too few voters have registered a memory. */
+  /** Alarms for stopped cache groups of which too few voters have registered a cache directory. */
   static List<Alarm> cache(ClusterMap map) {
     CacheRoster roster = map.cache();
     List<Alarm> alarms = new ArrayList<>();
@@ -104,7 +100,7 @@ public record NodeAlarms(
         : Optional.of(new Alarm("exception:" + group.group(), String.join("; ", said)));
   }
 
-  /** The room is told, too, if there was little: it may be why the node ended. */
+  /** Mentions disk space if it was low: that may be why the node ended. */
   static Alarm down(NodeHealth node, String space) {
     long seconds = Duration.ofMillis(node.ageMillis()).toSeconds();
     return new Alarm(

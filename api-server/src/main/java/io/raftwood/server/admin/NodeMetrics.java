@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What {@code /metrics} tells of the node as a whole: its build and its alarms. */
+/** Node-wide metrics: build, alarms, feature level and certificate expiry. */
 public final class NodeMetrics {
-  /** Shown as 0 when there is none, so that an alert can tell "none" from "not known". */
+  /** Alarm kinds exported even at 0, so that an alert can tell "none" from "unknown". */
   private static final List<String> KINDS =
       List.of(
           "cache",

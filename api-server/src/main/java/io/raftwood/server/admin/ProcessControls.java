@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessControls implements NodeControls {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessControls.class);
 
-  /** Settings name files with secrets, never secrets; should one ever be added, it stays inside. */
+  /** Keys to mask, as a precaution: settings name files with secrets, never the secrets. */
   private static final String SECRET = "(?:.*[.-])?(?:password|secret|token|passphrase)";
 
   private static final String MASK = "********";
@@ -29,11 +29,6 @@ public final class ProcessControls implements NodeControls {
 
   private final Optional<TlsIdentity> identity;
 
-  /**
-   * Of a process that runs with {@code config}.
-   *
-   * @param identity the node's certificate, if it has one
-   */
   public ProcessControls(LoadedConfig config, Optional<TlsIdentity> identity) {
     this.config = config;
     this.identity = identity;
@@ -61,7 +56,6 @@ public final class ProcessControls implements NodeControls {
         .toList();
   }
 
-  /** {@code value}, unless {@code key} says that it is a secret. */
   static String masked(String key, String value) {
     return key.matches(SECRET) && !value.isEmpty() ? MASK : value;
   }

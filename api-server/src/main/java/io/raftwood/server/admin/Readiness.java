@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Whether this node can serve all that it offers, and take what operators give it: the checks of
- * {@code /readyz}. Thread-safe; nothing blocks.
+ * The readiness checks of {@code /readyz}: whether this node can serve all client and operator
+ * requests. Thread-safe; nothing blocks.
  */
 public final class Readiness {
   private static final long LAG_ENTRIES_MAX = 1_000;
@@ -31,10 +31,10 @@ public final class Readiness {
   private final List<HealthCheck> configured;
 
   /**
-   * Of the node called {@code self}.
+   * Checks the node called {@code self}.
    *
    * @param replicas the status of this node's replica of a group, by the group's name
-   * @param configured what is said of the configuration beside
+   * @param configured additional checks, about the configuration
    */
   public Readiness(
       String self,
@@ -54,7 +54,7 @@ public final class Readiness {
   }
 
   /**
-   * What the meta group has to do first.
+   * The preconditions of readiness that depend on the meta group.
    *
    * @param startRecorded whether the cluster map counts this process start
    * @param usersConfirmed whether a majority has confirmed the users, or the node asks for none
@@ -65,7 +65,7 @@ public final class Readiness {
    * This node's part in the cache.
    *
    * @param takesPart whether it has memory for it
-   * @param awaited whether a cache that has not begun is about to
+   * @param awaited whether the cache is about to start
    */
   public record Cache(boolean takesPart, BooleanSupplier awaited) {}
 
@@ -100,7 +100,7 @@ public final class Readiness {
     return checks;
   }
 
-  /** What is about to come, so that this node would be ready too early. */
+  /** Why the node is not ready yet, if its registration or the cache's start is imminent. */
   private Optional<String> cacheMissing(ClusterMap map) {
     if (cache.takesPart() && map.cache().member(self).isEmpty()) {
       return Optional.of("waiting for the meta group to register this node's cache memory");
@@ -130,8 +130,8 @@ public final class Readiness {
   }
 
   /**
-   * JRaft names a leader before it can serve, of itself this node knows better; and a learner names
-   * one that is down until there is another.
+   * JRaft names a leader before that can serve, so this node checks its own role; and a learner
+   * names a dead leader until there is a new one.
    */
   private Optional<String> leader(ReplicaStatus status) {
     return status

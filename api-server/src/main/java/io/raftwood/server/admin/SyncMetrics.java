@@ -6,7 +6,7 @@ import io.raftwood.admin.SyncStatus;
 import io.raftwood.admin.SyncStatus.Count;
 import java.util.function.ToLongFunction;
 
-/** What {@code sync_status} tells, for {@code /metrics}; sampled at the scrape. */
+/** The counters of {@code sync_status} as metrics; sampled at the scrape. */
 public final class SyncMetrics {
   private SyncMetrics() {}
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The way to the cache: its one group owns all cache slots, in the epoch that the cluster map shows
- * at each attempt.
+ * The client of the cache, whose one group owns all cache slots, in the epoch that the cluster map
+ * shows at each attempt.
  */
 public record CacheGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements GroupClient {

@@ -41,7 +41,7 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
   private static final long SPACE_TICK_MILLIS = 250;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
 
-  /** So long a node that starts holds its readiness back for a cache that has not begun. */
+  /** How long a starting node delays its readiness for a cache that has not started. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final ServerConfig config;
@@ -81,7 +81,7 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     tasks.every(EPOCHS_TICK_MILLIS, outage::tick);
   }
 
-  /** Begins, if {@code outcome} says that this node is a member. */
+  /** Starts the cache's tasks, if {@code outcome} says that this node is a member. */
   public JoinOutcome entered(JoinOutcome outcome) {
     if (outcome instanceof JoinOutcome.Joined joined) {
       patience = Optional.of(Deadline.after(PATIENCE));
@@ -135,7 +135,7 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     tasks.every(REGISTRAR_TICK_MILLIS, registrar::tick);
   }
 
-  /** Whether the cache is about to begin, so that this node would be ready too early. */
+  /** Whether the cache is about to start, so that readiness should wait for it. */
   public boolean awaited() {
     return takesPart() && patience.filter(time -> !time.passed()).isPresent();
   }
@@ -145,12 +145,12 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     return config.cache().enabled() && patience.isPresent() && !awaited();
   }
 
-  /** Whether this node keeps the cache, too. */
+  /** Whether this node may hold a replica of the cache. */
   public boolean takesPart() {
     return root.isPresent();
   }
 
-  /** What was read on this node. */
+  /** The counters of cache reads on this node. */
   public CacheActivity activity() {
     return activity;
   }
@@ -205,14 +205,14 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     return cluster.nodes().stream().collect(Collectors.toMap(NodeRecord::name, NodeRecord::raft));
   }
 
-  /** Stops following; the replicas must be stopped before {@link #release}. */
+  /** Stops the background tasks; the replicas must be stopped before {@link #release}. */
   @Override
   public void close() {
     tasks.close();
     lifecycle.close();
   }
 
-  /** Gives the memory up for the next process; its content stays. */
+  /** Releases the cache directory for the next process; its content stays. */
   public void release() {
     memory.ifPresent(CacheMemory::close);
   }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory that this node gives to the cache: a directory on a file system in memory, with the
- * same storages in it as the data directory has on disk. One thread at a time.
+ * This node's cache directory, on an in-memory file system. It holds tablets and Raft state, as the
+ * data directory does on disk. One thread at a time.
  */
 final class CacheMemory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CacheMemory.class);
@@ -40,7 +40,7 @@ final class CacheMemory implements AutoCloseable {
   private static final long MIB = 1 << 20;
   private static final long OVERHEAD_BYTES = 128 * MIB;
 
-  /** Rows, their log and their snapshots. */
+  /** The data is held three times: as rows, in the log and in snapshots. */
   private static final long COPIES = 3;
 
   private static final RocksDbSettings TABLET_MEMORY =
@@ -93,7 +93,7 @@ final class CacheMemory implements AutoCloseable {
       }
       Files.createDirectories(root);
       long needed = neededBytes(config);
-      // Not by its FileStore, which Java does not find in a chroot: that has no mount point.
+      // Avoids FileStore, which Java does not find in a chroot: that has no mount point.
       long freeBytes = root.toFile().getTotalSpace();
       return freeBytes >= needed
           ? Optional.empty()
@@ -107,7 +107,7 @@ final class CacheMemory implements AutoCloseable {
     return COPIES * config.maxBytes() + OVERHEAD_BYTES;
   }
 
-  /** Opens the memory of {@code self}, a member, below {@code root}. */
+  /** Opens the cache directory of the member {@code self} below {@code root}. */
   static CacheMemory open(Path root, ServerConfig config, NodeIdentity self) {
     Path data = config.node().dataDir().toAbsolutePath().normalize();
     CacheDirectory.sweep(root);
@@ -116,7 +116,7 @@ final class CacheMemory implements AutoCloseable {
     return new CacheMemory(CacheDirectory.open(root.resolve(hash(data)), owner), config.cache());
   }
 
-  /** Nodes of several clusters may share a machine: each has its own place. */
+  /** Names the node's subdirectory: nodes of several clusters may share a machine. */
   private static String hash(Path data) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -127,7 +127,7 @@ final class CacheMemory implements AutoCloseable {
     }
   }
 
-  /** Where the kernel tells no boot id, the directory is no tmpfs either, so it stays. */
+  /** A kernel without a boot ID has no tmpfs either: there the directory survives a reboot. */
   private static String bootId() {
     try {
       return Files.isReadable(BOOT_ID) ? Files.readString(BOOT_ID).strip() : "unknown";
@@ -143,7 +143,7 @@ final class CacheMemory implements AutoCloseable {
     return store;
   }
 
-  /** Of its file system, now; from any thread. */
+  /** The current free space of the cache's file system. Thread-safe. */
   long freeBytes() {
     return directory.path().toFile().getUsableSpace();
   }
@@ -157,7 +157,6 @@ final class CacheMemory implements AutoCloseable {
     return space;
   }
 
-  /** Where tablets live. */
   TabletStore tablets() {
     return tablets;
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
-/** What {@code /metrics} tells of the cache's replicas on this node, sampled at the scrape. */
+/** Metrics of the cache's replicas on this node, sampled at the scrape. */
 public final class CacheMetrics {
   private static final Query FIGURES =
       new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(new CacheQuery.Stats()));
@@ -97,7 +97,7 @@ public final class CacheMetrics {
         .register(registry);
   }
 
-  /** A local read is answered at once, or not at all. */
+  /** Does not wait: a local read either completes at once or is skipped. */
   private Optional<CacheResult.Stats> figures(CacheGroup group) {
     Optional<RaftGroup> here = replicas.find(group.name());
     return here.flatMap(

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's replicas of cache groups. Only the present epoch of a group runs, and only once the
- * map shows the present memory: the replica's peer id is that memory's. One thread at a time.
+ * This node's replicas of cache groups. Only a group's current epoch runs, and only once the map
+ * shows the current cache incarnation, which determines the peer ID. One thread at a time.
  */
 final class CacheReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(CacheReplicas.class);
@@ -52,7 +52,7 @@ final class CacheReplicas {
     this.budget = budget;
   }
 
-  /** Starts and stops what {@code map} says of the node called {@code self}. */
+  /** Starts and stops replicas as {@code map} prescribes for the node {@code self}. */
   void follow(ClusterMap map, String self) {
     Optional<CacheMember> own = registered(map, self);
     if (own.isEmpty()) {
@@ -68,7 +68,7 @@ final class CacheReplicas {
     }
   }
 
-  /** Measures the room; whether the replicas, which had stopped for lack of it, may start again. */
+  /** Measures free space; true if replicas that stopped for lack of it may restart. */
   boolean look() {
     memory.space().look();
     long free = memory.freeBytes();
@@ -81,7 +81,7 @@ final class CacheReplicas {
     return false;
   }
 
-  /** A full cache directory must not cost the data groups this node. From any thread. */
+  /** A full cache directory must not end the node, which also hosts data groups. Thread-safe. */
   private void fault(String what, Throwable cause) {
     if (memory.freeBytes() < CacheSpace.FULL_FREE_BYTES) {
       LOG.warn("{}: {}", what, String.valueOf(cause));
@@ -91,7 +91,7 @@ final class CacheReplicas {
     }
   }
 
-  /** To Raft this is a crash of the replica: its files stay, and with them its vote. */
+  /** Stops the replicas. To Raft this is a crash: their files stay, and with them their votes. */
   private void awaitSpace() {
     awaitsSpace = true;
     for (String group : running) {
@@ -110,8 +110,8 @@ final class CacheReplicas {
   }
 
   /**
-   * Epochs that are over: their replicas answer no more, and give their memory back. Never a later
-   * one: at a start the map may be older than what ran here, and the votes in it must be kept.
+   * Stops and deletes the replicas of past epochs, but never of a later one: at startup the map may
+   * be older than a replica that ran here, whose votes must be kept.
    */
   private void stopFormer(ClusterMap map) {
     Set<String> left = new TreeSet<>(running);
@@ -140,8 +140,8 @@ final class CacheReplicas {
   }
 
   /**
-   * Once a founder has been removed, the group has been led: its configuration is in the log of
-   * whoever has one, and nobody may found it again.
+   * Once a founder has been removed, the group has had a leader: its configuration is in the
+   * existing logs, and no replica may found it again.
    */
   private void start(ClusterMap map, CacheGroup group, CacheMember own) {
     if (memory.raft(group.name()).isRetiring()) {

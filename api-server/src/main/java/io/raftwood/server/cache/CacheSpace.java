@@ -9,22 +9,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The room in the cache's directory. While it is short, replicas take snapshots sooner; while it is
- * full, a leader rejects writes that add data. It is never exhausted, since that would stop the
- * snapshots, which alone free the log. One thread looks; any may ask.
+ * The free space of the cache directory. While it is short, replicas take snapshots sooner; while
+ * it is full, a leader rejects writes that add data. It is never exhausted, since that would stop
+ * the snapshots, which alone free the log. One thread measures; any may read.
  */
 final class CacheSpace {
   private static final Logger LOG = LoggerFactory.getLogger(CacheSpace.class);
   private static final long MIB = 1 << 20;
   private static final long SHORT_FREE_BYTES = 96 * MIB;
 
-  /** With less, a leader rejects writes, and a replica that fails is taken to have run out. */
+  /** Below this, a leader rejects writes, and a replica's fault is blamed on lack of space. */
   static final long FULL_FREE_BYTES = 32 * MIB;
 
-  /** With less, a replica stops: a follower cannot reject what its leader has room for. */
+  /** Below this, a replica stops: a follower cannot reject what its leader has accepted. */
   static final long STOP_FREE_BYTES = 8 * MIB;
 
-  /** With so much, it starts again. */
+  /** From this much free space on, a stopped replica restarts. */
   static final long RESTART_FREE_BYTES = 48 * MIB;
 
   private final Supplier<Optional<Disk>> meter;
@@ -33,8 +33,8 @@ final class CacheSpace {
   private volatile DiskSpace space = DiskSpace.AMPLE;
 
   /**
-   * Of a directory that is said to need {@code neededBytes}. Where the file system is larger, a
-   * burst of writes may take up to twice as much before it is rejected.
+   * Watches a directory that is expected to need {@code neededBytes}. Where the file system is
+   * larger, a burst of writes may take up to twice as much before it is rejected.
    */
   CacheSpace(Supplier<Optional<Disk>> meter, long neededBytes) {
     this.meter = meter;
@@ -42,7 +42,7 @@ final class CacheSpace {
     thresholds = new DiskThresholds(SHORT_FREE_BYTES, FULL_FREE_BYTES, 2 * neededBytes);
   }
 
-  /** Measures; a file system that tells nothing is taken to be as it was. */
+  /** Measures; keeps the previous state if the file system reports nothing. */
   void look() {
     meter.get().ifPresent(this::judge);
   }

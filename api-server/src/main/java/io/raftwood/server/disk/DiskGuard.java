@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the disk of the data directory, on a thread of its own: a disk that hangs holds nothing
- * else up. Says in the log when its room becomes less or more. What it tells is of the last
- * measurement; thread-safe.
+ * The monitor of the data directory's disk. It has its own thread, so that a hanging disk blocks
+ * nothing else, and logs changes of the free space level. Getters return the last measurement.
+ * Thread-safe.
  */
 public final class DiskGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
@@ -41,13 +41,13 @@ public final class DiskGuard implements AutoCloseable {
 
   private volatile State state = new State(new Disk(0, 0, 0), DiskSpace.AMPLE);
 
-  /** What was measured last, and what it means. */
+  /** The last measurement and its level. */
   private record State(Disk disk, DiskSpace space) {}
 
   /**
    * Watches {@code directory}.
    *
-   * @param onLook is told the room after each measurement, on the guard's thread
+   * @param onLook receives the free space level after each measurement, on the guard's thread
    */
   public static DiskGuard of(
       Path directory, DiskThresholds thresholds, Consumer<DiskSpace> onLook) {
@@ -59,7 +59,6 @@ public final class DiskGuard implements AutoCloseable {
         onLook);
   }
 
-  /** Watches what {@code meter} measures. */
   public DiskGuard(
       DiskThresholds thresholds, Supplier<Optional<Disk>> meter, Consumer<DiskSpace> onLook) {
     this(thresholds, meter, meter, onLook);
@@ -90,7 +89,7 @@ public final class DiskGuard implements AutoCloseable {
     }
   }
 
-  /** One measurement; a disk that tells nothing is taken to be as it was. */
+  /** Measures once; keeps the previous state if the disk reports nothing. */
   void look() {
     State before = state;
     Optional<Disk> disk = meter.get();
@@ -147,26 +146,26 @@ public final class DiskGuard implements AutoCloseable {
     return String.format(Locale.ROOT, "%.1f MiB", bytes / MIB);
   }
 
-  /** Version and disk. */
+  /** The build's version and the disk figures, for this node's reports. */
   public NodeStats figures() {
     State now = state;
     return new NodeStats(version, now.disk().freeBytes(), now.disk().totalBytes(), now.space());
   }
 
-  /** Why there is as much room as there is, with the figures. */
+  /** Explains the current free space level, with the figures. */
   public String reason() {
     State now = state;
     return reasons().of(now.space(), now.disk());
   }
 
-  /** Says such things of other nodes' disks. */
+  /** Explains the free space levels of other nodes. */
   public LowDiskMessage reasons() {
     return new LowDiskMessage(thresholds);
   }
 
   /**
-   * What a fault of this node may come from: empty, or that there is no room. The disk is measured
-   * anew, since it may have become full after the last look; one that hangs is waited for briefly.
+   * A suffix for a fault's message if the disk is full, else empty. Measures again, since the disk
+   * may have filled up since the last measurement; waits only briefly for a disk that hangs.
    */
   public String remark() {
     try {
@@ -180,7 +179,6 @@ public final class DiskGuard implements AutoCloseable {
     return now.space().atMost(DiskSpace.FULL) ? "; the disk is full (" + figures(now) + ")" : "";
   }
 
-  /** The room of this node's disk. */
   public DiskSpace space() {
     return state.space();
   }
@@ -198,7 +196,6 @@ public final class DiskGuard implements AutoCloseable {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** What was measured last. */
   Disk disk() {
     return state.disk();
   }

@@ -36,7 +36,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
   /**
    * Measures {@code directory}.
    *
-   * @param walks whether the bytes used are wanted; they cost a look at every file, so they are up
+   * @param walks whether the bytes used are wanted; that takes a walk of all files, so they are up
    *     to two seconds old
    */
   public DiskMeter(Path directory, boolean walks, LongSupplier nanoClock) {
@@ -56,7 +56,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
     this.nanoClock = nanoClock;
   }
 
-  /** The disk now; empty when the file system does not tell. */
+  /** The current figures; empty if the file system reports none. */
   @Override
   public Optional<Disk> get() {
     long total = file.getTotalSpace();
@@ -74,7 +74,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
         : Optional.of(new Disk(file.getUsableSpace(), total, used));
   }
 
-  /** Files with several names count once: snapshots share most of theirs with the tablet. */
+  /** Hard links count once: snapshots share most of their files with the tablet. */
   private static long bytesBelow(Path directory) {
     Sizes sizes = new Sizes();
     try {

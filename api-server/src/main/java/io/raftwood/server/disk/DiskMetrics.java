@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.server.replica.ReplicaHost;
 import java.util.function.DoubleSupplier;
 
-/** What {@code /metrics} tells of the data directory's disk; sampled at the scrape. */
+/** Metrics of the data directory's disk; sampled at the scrape. */
 public final class DiskMetrics {
   private DiskMetrics() {}
 

@@ -7,14 +7,14 @@ import io.raftwood.raft.DiskThresholds.Disk;
 import java.util.Locale;
 
 /**
- * Says why a disk has little room: for its free space, or for the quota, with the figures.
+ * The explanation of a low disk space level: free space or quota, with the figures.
  *
  * @param thresholds of this node; others are taken to have the same
  */
 public record LowDiskMessage(DiskThresholds thresholds) {
   private static final double MIB = 1 << 20;
 
-  /** Of this node's {@code disk}, which has {@code space}. */
+  /** The message for this node's {@code disk}, whose level is {@code space}. */
   public String of(DiskSpace space, Disk disk) {
     boolean free =
         new DiskThresholds(thresholds.alarmFreeBytes(), thresholds.minFreeBytes(), 0)
@@ -31,7 +31,7 @@ public record LowDiskMessage(DiskThresholds thresholds) {
             shown(disk.freeBytes()));
   }
 
-  /** Of another node, which reports free space and room, and not what counts against its quota. */
+  /** The message for another node, which reports free space and level, but not its quota usage. */
   public String of(NodeStats figures) {
     DiskSpace space = figures.space();
     Disk disk = new Disk(figures.diskFreeBytes(), figures.diskTotalBytes(), 0);

@@ -1,2 +1,2 @@
-/** Room on the disk of the data directory: measured, judged, shown. */
+/** Monitoring of the data directory's free disk space. */
 package io.raftwood.server.disk;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** What {@code /metrics} tells of splits and growth; sampled at the scrape. */
+/** Metrics of splits and growth; sampled at the scrape. */
 public record GrowthMetrics(ClusterDirectory cluster, LocalUsage local, BooleanSupplier blocked) {
   public void register(PrometheusRegistry registry) {
     gauge("data_groups", "Number of data groups.", map -> map.dataGroups().size())

@@ -16,13 +16,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What the data replicas of this node hold and are busy with. Thread-safe. */
+/** The sizes and states of this node's data replicas. Thread-safe. */
 public record LocalUsage(
     ClusterDirectory cluster,
     ReplicaHost replicas,
     Supplier<NodeStats> disk,
     LongSupplier spareBytes) {
-  /** The answer to a survey about {@code cuts}. */
+  /** The reply to a survey about {@code cuts}. */
   public NodeUsage usage(List<Integer> cuts) {
     List<NodeUsage.Crossing> crossed = new ArrayList<>();
     for (int cut : cuts) {
@@ -44,7 +44,7 @@ public record LocalUsage(
         .flatMap(group -> replicas.replica(group.name()).stream());
   }
 
-  /** Empty while its tablet is being replaced. */
+  /** Empty while the replica's tablet is being replaced. */
   private Optional<NodeUsage.Replica> measure(JRaftGroup replica) {
     try {
       TabletStats size = replica.figures();

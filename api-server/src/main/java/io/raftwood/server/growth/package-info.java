@@ -1,2 +1,2 @@
-/** This node's part in growth: its answer to surveys, and metrics. */
+/** This node's part in growth: its reply to surveys, and metrics. */
 package io.raftwood.server.growth;

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Samples this node once a step, and collects the samples of the others. */
+/** The metrics history: samples this node once a step, and collects the other nodes' samples. */
 public final class NodeHistory {
   private static final Logger LOG = LoggerFactory.getLogger(NodeHistory.class);
 
@@ -40,7 +40,7 @@ public final class NodeHistory {
   private final SampleExchange exchange;
   private final AtomicBoolean sampling = new AtomicBoolean();
 
-  // These belong to the ticker.
+  // Confined to the ticker thread.
   private final List<Election> won = new ArrayList<>();
   private Map<String, Long> ledTerms = Map.of();
   private long sampled = step(now());

@@ -35,7 +35,7 @@ final class RegistryReader {
   private static final Set<String> REPLIED =
       Set.of("ok", "not-found", "version-conflict", "compare-failed", "no-expiry", "empty-range");
 
-  /** Outcomes for which the cluster is to blame. */
+  /** Outcomes that count as failures of the cluster, not of the client. */
   private static final Set<String> FAILED =
       Set.of(
           "disk-full",

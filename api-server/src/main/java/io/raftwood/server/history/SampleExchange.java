@@ -100,7 +100,7 @@ final class SampleExchange implements PeerService {
     this.transport = transport;
   }
 
-  /** Asks all other nodes of {@code map}. The next time makes up for a request that fails. */
+  /** Fetches from all other nodes of {@code map}. The next call makes up for a failed request. */
   void fetch(ClusterMap map) {
     copied.removeIf(node -> map.node(node).isEmpty());
     for (NodeRecord peer : map.nodes()) {

@@ -12,7 +12,7 @@ final class SampleStore {
   /** By how much another node's clock may be ahead. */
   static final int AHEAD_SECONDS = 60;
 
-  /** Until then a step lacks the samples of other nodes, and would show as a drop. */
+  /** Until this age a step lacks the samples of other nodes, and would show as a drop. */
   static final int SETTLING_SECONDS = 2;
 
   private final LongSupplier secondClock;

@@ -13,15 +13,15 @@ import java.util.function.LongSupplier;
 import org.slf4j.Marker;
 
 /**
- * Lets libraries say the same only so often a minute: JRaft tries a peer that is down several times
- * a second, and logs each attempt. The same is a message without its arguments. Thread-safe.
+ * A rate limit for repeated log lines of libraries: JRaft retries a dead peer several times a
+ * second, and logs each attempt. Lines are compared without their arguments. Thread-safe.
  */
 final class LibraryLineLimit extends TurboFilter {
   static final int LINES_A_MINUTE = 10;
 
   private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Some libraries put numbers into the message itself, so that there is no end of messages. */
+  /** Bounds the table: some libraries put numbers into the format string itself. */
   private static final int MESSAGES_MAX = 1_000;
 
   private final List<String> libraries;
@@ -29,7 +29,7 @@ final class LibraryLineLimit extends TurboFilter {
   private final Map<String, Integer> lines = new HashMap<>();
   private long minuteNanos;
 
-  /** For loggers whose names begin as {@code libraries} say. */
+  /** Limits the loggers whose names begin with one of {@code libraries}. */
   LibraryLineLimit(List<String> libraries, LongSupplier nanoClock) {
     this.libraries = List.copyOf(libraries);
     this.nanoClock = nanoClock;
@@ -39,7 +39,7 @@ final class LibraryLineLimit extends TurboFilter {
   @Override
   public FilterReply decide(
       Marker marker, Logger logger, Level level, String format, Object[] params, Throwable t) {
-    // Without a text it is only asked whether the level is on.
+    // A call without a format only asks whether the level is enabled.
     boolean line = format != null && level.isGreaterOrEqual(logger.getEffectiveLevel());
     return line && isLibrary(logger.getName()) && (isPeerGone(format, t) || !count(format))
         ? FilterReply.DENY

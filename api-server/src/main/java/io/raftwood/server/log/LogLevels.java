@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 
-/** Changes levels while the process runs. Thread-safe. */
+/** The log levels, which can be changed at run time. Thread-safe. */
 public final class LogLevels {
   private static final String ROOT = "root";
 

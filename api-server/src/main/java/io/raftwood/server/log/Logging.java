@@ -26,8 +26,8 @@ public final class Logging {
   };
 
   /**
-   * What JRaft and Bolt say, in part with stack traces, at every failed attempt to reach a peer
-   * that is down. Reports and {@code /readyz} tell the same once.
+   * Loggers of JRaft and Bolt that log every failed attempt to reach a dead peer, some with stack
+   * traces. Reports and {@code /readyz} show that fact once.
    */
   private static final String[] REPETITIVE = {
     "com.alipay.sofa.jraft.core.ReplicatorGroupImpl",
@@ -59,13 +59,11 @@ public final class Logging {
     return new LogLevels(context());
   }
 
-  /** Makes {@code context} log nothing at all. */
   static void silence(LoggerContext context) {
     context.reset();
     context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);
   }
 
-  /** Makes {@code context} log as {@code config} says. */
   static void apply(LoggerContext context, LogConfig config) {
     context.reset();
     Level level = Level.valueOf(config.level().name());
@@ -81,9 +79,9 @@ public final class Logging {
       }
       List<String> libraries = List.of("com.alipay", "io.netty", "io.undertow", "org.xnio");
       context.addTurboFilter(new LibraryLineLimit(libraries, System::nanoTime));
-      // Warnings about peers that are down, and about answers that came late.
+      // Warnings about peers that are down, and about late replies.
       context.getLogger("com.alipay.sofa.jraft.core").setLevel(Level.ERROR);
-      // What Bolt's loggers become, see below; it says "server started" as a warning.
+      // Bolt's loggers end up here (see below); it logs "server started" as a warning.
       context.getLogger("com.alipay.sofa.common.log").setLevel(Level.ERROR);
     }
   }
@@ -95,8 +93,8 @@ public final class Logging {
   /**
    * Bolt logs through sofa-common-tools, which opens files below {@code ~/logs} with its own
    * logback configuration and prints a stack trace when the logback is newer than 1.2. Switched
-   * off, it hands everything to one slf4j logger. Read by static initializers, so it must be said
-   * first.
+   * off, it hands everything to one slf4j logger. Read by static initializers, so the properties
+   * must be set first.
    */
   private static void keepBoltOutOfTheHomeDirectory() {
     System.setProperty("sofa.middleware.log.disable", "true");

@@ -7,8 +7,9 @@ import io.raftwood.server.config.LogConfig;
 import io.raftwood.server.config.SettingValues;
 
 /**
- * What logback does before {@link Logging} is called, found by its service loader: warnings as text
- * on standard error. Without it logback would print everything from DEBUG on to standard output.
+ * Logback's configuration until {@link Logging} is called, found by the service loader: warnings as
+ * text on standard error. Without it logback would print everything from DEBUG on to standard
+ * output.
  */
 public final class StartupLogging extends ContextAwareBase implements Configurator {
   /** System property: {@code true} = log nothing, for commands whose output is their result. */

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** Tells all nodes, this one too, of the copies of snapshots to and from the replicas here. */
+/** Reports the snapshot transfers to and from this node's replicas to all nodes, itself too. */
 record CopyReportSender(
     String self, ReplicaHost replicas, CopyReports reports, PeerTransport transport) {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

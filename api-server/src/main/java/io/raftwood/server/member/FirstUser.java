@@ -65,7 +65,7 @@ public final class FirstUser {
     return config.auth().adminPasswordFile().isPresent() && users.get().list().isEmpty();
   }
 
-  /** Begins an attempt if one is needed and none is under way; does not block. */
+  /** Begins an attempt if one is needed and none is in flight; does not block. */
   public void tick() {
     if (users.get().confirmed() && missing() && creating.compareAndSet(false, true)) {
       CompletableFuture.completedFuture(config.auth().adminPasswordFile().orElseThrow())

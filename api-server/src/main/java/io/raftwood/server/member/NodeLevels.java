@@ -33,9 +33,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** The cluster's feature level as this node knows it, and what the node does to have it raised. */
+/** The cluster's feature level as this node knows it, and this node's part in raising it. */
 public final class NodeLevels {
-  /** A raise that takes longer is held back by something: nobody waits for that. */
+  /** How long to wait for a new cluster's first raise; one that takes longer is blocked. */
   private static final Duration BEGINNING = Duration.ofSeconds(15);
 
   /** How much longer a cluster counts as new. One that is raised later had older builds. */
@@ -101,7 +101,7 @@ public final class NodeLevels {
     return level;
   }
 
-  /** Whoever founds a cluster has noted the newest level before its first replica runs. */
+  /** Whether a new cluster awaits its first raise. Founders note the newest level beforehand. */
   private boolean beginning() {
     NodeIdentity self = data.current();
     return self.starts() == 1
@@ -128,7 +128,6 @@ public final class NodeLevels {
     return replicas.replicas().stream().mapToInt(RaftGroup::level).max().orElse(FeatureLevel.FIRST);
   }
 
-  /** Decides who may become a member. */
   public JoinLevelGuard newcomers() {
     return newcomers;
   }
@@ -162,7 +161,7 @@ public final class NodeLevels {
     return data.current().starts() == 1 ? FeatureLevel.NEWEST : data.level();
   }
 
-  /** What operators ask and do. */
+  /** The operator's interface to the feature level. */
   public LevelControl control() {
     return control;
   }

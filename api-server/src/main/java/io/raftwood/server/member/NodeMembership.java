@@ -74,7 +74,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node as a member of its cluster: the handshake, the replicas that follow the cluster map,
- * the reports, and the placement that it carries out while it leads the meta group.
+ * the reports, and the placement that it executes while it leads the meta group.
  */
 public final class NodeMembership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
@@ -127,19 +127,19 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   /**
-   * What the configuration says of the cluster.
+   * The settings that concern the cluster.
    *
-   * @param plan its birth
+   * @param plan for forming a new cluster
    * @param preferLeader whether leadership goes to each group's first voter
    */
   public record Wishes(FormationPlan plan, boolean preferLeader) {}
 
-  /** Has reports tell {@code told} of process and disk; to be called before {@link #entered}. */
+  /** Sets the source of the reports' node statistics; to be called before {@link #entered}. */
   public void figures(Supplier<NodeStats> told) {
     figures = told;
   }
 
-  /** What operators change of nodes and placement. */
+  /** Executes operators' changes of nodes and placement. */
   public OperatorChanges changes() {
     GroupObserver groups = observer();
     return new OperatorChanges(
@@ -163,7 +163,7 @@ public final class NodeMembership implements AutoCloseable {
     return new GrowthRequests(cluster, surveyor, meta);
   }
 
-  /** What clients of JRaft's {@code CliService} change of groups. */
+  /** Executes the group changes that clients of JRaft's {@code CliService} request. */
   public PeerChanges peerChanges() {
     return new PeerChangeRequests(cluster, observer(), changes(), runtime.ticker(), CLI_PATIENCE);
   }
@@ -172,18 +172,17 @@ public final class NodeMembership implements AutoCloseable {
     return new GroupObserver(cluster, board);
   }
 
-  /** The way to the meta group. */
   public MetaGroupAccess meta() {
     return meta;
   }
 
-  /** Once this node is a member, has {@code task} done after each report; it must not block. */
+  /** Once this node is a member, runs {@code task} after each report; it must not block. */
   public void alsoTick(Runnable task) {
     watches.add(task);
   }
 
   /**
-   * Answers other nodes; to be called before the runtime starts.
+   * Registers the services for other nodes; to be called before the runtime starts.
    *
    * @param newcomers decides who may become a member
    */
@@ -359,7 +358,7 @@ public final class NodeMembership implements AutoCloseable {
     return startRecorded;
   }
 
-  /** Has the other nodes told at once how the replicas here stand. */
+  /** Sends the other nodes a report of this node's replicas at once. */
   public void reportNow() {
     runtime.ticker().execute(() -> tasks.run(this::sendReport));
   }
@@ -372,7 +371,7 @@ public final class NodeMembership implements AutoCloseable {
     later(() -> cluster.map().ifPresent(map -> replicas.startWanted(map, member)));
   }
 
-  /** Has {@code task} done by the thread that starts and stops replicas. */
+  /** Runs {@code task} on the thread that starts and stops replicas. */
   public void later(Runnable task) {
     tasks.run(lifecycle, task);
   }

@@ -10,9 +10,9 @@ import io.raftwood.redis.pubsub.PubSub;
 import java.time.Duration;
 import java.util.List;
 
-/** Whose subscriptions still count, as this node sees it. */
+/** Decides which nodes' pub/sub subscriptions are still live, as this node sees it. */
 public record NodeSubscriptions(String self, ClusterDirectory cluster, StatusBoard board) {
-  /** Until then {@code PUBLISH} counts the subscribers of a dead node. */
+  /** For this long {@code PUBLISH} still counts the subscribers of a dead node. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
   private static final int STARTS_BITS = 40;
@@ -27,7 +27,7 @@ public record NodeSubscriptions(String self, ClusterDirectory cluster, StatusBoa
     return (long) incarnation << STARTS_BITS | starts;
   }
 
-  /** Whether that node has started again, or is silent, as one is that was removed. */
+  /** Whether the holder's node has restarted or is silent, as a removed node is. */
   public boolean isGone(Holder holder) {
     return isSilent(holder.node())
         || cluster

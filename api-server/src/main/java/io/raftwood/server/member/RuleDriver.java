@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the change of the slot rule that the cluster map asks for. The leader of the meta
- * group checks the names, and each data group's leader has its group follow the map. Every step can
- * be repeated, so any new leader goes on. Thread-safe; never blocks.
+ * Executes the change of the slot rule that the cluster map asks for. The leader of the meta group
+ * checks the names, and each data group's leader has its group follow the map. Every step can be
+ * repeated, so any new leader can continue. Thread-safe; never blocks.
  */
 public final class RuleDriver {
   private static final Logger LOG = LoggerFactory.getLogger(RuleDriver.class);
@@ -84,7 +84,7 @@ public final class RuleDriver {
   private synchronized void expect() {
     RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
     decided |= change.version() > 0 && !change.isUnderWay();
-    // After a crash the map can be older than the rule; by it, tagged keys would seem to be apart.
+    // After a crash the map can be older than the rule, and would separate tagged keys.
     boolean replaying = levels.level() < Ownership.LEVEL && levels.likelyLevel() >= Ownership.LEVEL;
     cluster.expectRule(!decided && (replaying || wantsTags()));
   }
@@ -128,8 +128,8 @@ public final class RuleDriver {
   }
 
   /**
-   * What forbids the change in the groups from {@code position} on; empty if nothing does. A group
-   * answers only at the map's slot epoch, and so only once it has the fence.
+   * The obstacle to the change in the groups from {@code position} on; empty if there is none. A
+   * group replies only at the map's slot epoch, and so only once it has the fence.
    */
   private CompletableFuture<String> check(ClusterMap map, int position, Bytes from) {
     if (position == map.dataGroups().size()) {

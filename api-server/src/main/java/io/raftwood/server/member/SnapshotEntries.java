@@ -20,7 +20,7 @@ public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Execut
   private static final Command NOTHING = new KernelCommand.Raise(0, 0).toCommand();
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Does not block. */
+  /** Requests the entries that are needed; does not block. */
   public void tick() {
     for (JRaftGroup replica : replicas.replicas()) {
       if (replica.snapshots().takeWishForEntry()) {

@@ -35,8 +35,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * This node's disk while it is being recovered: its Raft port is open, it serves no data, and a
- * replica runs only while its group is made to go on here. For one thread.
+ * A surviving node during a recovery: its Raft port is open, it serves no data, and a replica runs
+ * only while its group is being recovered here. For one thread.
  */
 final class RecoveryNode implements Survivor, AutoCloseable {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
@@ -51,7 +51,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   private final SurvivorState facts;
 
   /**
-   * Takes the disk of a stopped member.
+   * Opens the storage of a stopped member.
    *
    * @throws RecoveryRefusedException when it belongs to no cluster, or the port cannot be used
    * @throws io.raftwood.membership.join.DataDirectoryException when it is in use
@@ -113,7 +113,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.catchUpMargin(),
         configured.flushInterval(),
         configured.proposals(),
-        // One survivor's clock is not to decide: the voters step when the group serves again.
+        // One survivor's clock must not decide: the voters step time when the group serves again.
         Optional.empty(),
         configured.snapshots());
   }

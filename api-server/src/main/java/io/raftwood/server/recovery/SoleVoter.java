@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * A replica that goes on as the only voter of its group. Methods block, and throw {@link
+ * A replica that is forced to become the only voter of its group. Methods block, and throw {@link
  * RecoveryRefusedException}.
  */
 record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
@@ -54,13 +54,13 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
     }
     BusyReplica.whenFree(replica.control()::snapshot);
     if (lost || plan.sharding().isPresent()) {
-      // The second snapshot lets the log go that the first one replaces. No other replica must take
-      // a seed from a split in it.
+      // The second snapshot truncates the log that the first one replaces. No other replica may
+      // take a seed from a split in that log.
       BusyReplica.whenFree(replica.control()::snapshot);
     }
   }
 
-  /** Carries out the splits that this replica's log lacks. */
+  /** Executes the splits that this replica's log lacks. */
   private void catchUp(ClusterMap formed, Sharding sharding) {
     String group = replica.group();
     for (GroupSplit split : sharding.splits()) {
@@ -101,7 +101,7 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
         "did not get ready to split");
   }
 
-  /** The work grows with the group, so the time counts from the last applied entry. */
+  /** The work grows with the group, so the timeout counts from the last applied entry. */
   private void await(BooleanSupplier condition, String otherwise) {
     Deadline deadline = Deadline.after(STEP_TIME);
     long applied = 0;

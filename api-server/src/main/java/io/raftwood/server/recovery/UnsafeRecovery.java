@@ -43,8 +43,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A survivor's process while the majority of a group is given up. It holds the data directory, so
- * that no server runs on it, and serves nothing but the recovery. Blocks; for one thread.
+ * Unsafe recovery, run on a survivor after a group has lost its majority. It holds the data
+ * directory, so that no server runs on it, and serves nothing but the recovery. Blocks; for one
+ * thread.
  */
 public final class UnsafeRecovery implements AutoCloseable {
   private static final Duration ASK_TIME = Duration.ofSeconds(3);
@@ -68,10 +69,10 @@ public final class UnsafeRecovery implements AutoCloseable {
   }
 
   /**
-   * Takes the disk of the node that {@code config} names, which must be stopped.
+   * Locks the data directory of the node that {@code config} names, which must be stopped.
    *
    * @param faults is told when a replica fails: the process must end
-   * @throws RecoveryRefusedException when that cannot be
+   * @throws RecoveryRefusedException when the directory or the port cannot be used
    */
   public static UnsafeRecovery open(ServerConfig config, Consumer<String> faults) {
     DataDirectory data;
@@ -120,7 +121,7 @@ public final class UnsafeRecovery implements AutoCloseable {
     return RecoveryPlanner.plan(facts, this::randomId);
   }
 
-  /** Whether {@code other} assists; a node that answers otherwise ends the recovery. */
+  /** Whether {@code other} assists; a node that runs as a server aborts the recovery. */
   private boolean assists(NodeRecord other) {
     Optional<Bytes> reply = ask(other, PeerMessageKind.RECOVERY_FACTS, RecoveryMessages.question());
     if (reply.isPresent()) {
@@ -172,17 +173,17 @@ public final class UnsafeRecovery implements AutoCloseable {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** Takes {@code line} down for the written account. */
+  /** Adds {@code line} to the report file. */
   public void note(String line) {
     account.add(line);
   }
 
   /**
-   * Carries {@code plan} out.
+   * Executes {@code plan}.
    *
-   * @param done is told each thing that was done
-   * @return the written account
-   * @throws RecoveryRefusedException when it stopped on the way; it may be run again
+   * @param done receives a line for each completed step
+   * @return the report file
+   * @throws RecoveryRefusedException when it stopped midway; it may be run again
    */
   public Path run(RecoveryPlan plan, Consumer<String> done) {
     List<Survivor> survivors = new ArrayList<>(others);
@@ -205,10 +206,10 @@ public final class UnsafeRecovery implements AutoCloseable {
   }
 
   /**
-   * Does what another survivor's recovery asks, until it is done.
+   * Executes the steps that another survivor's recovery sends, until that finishes.
    *
-   * @param done is told each thing that was done
-   * @return the written account
+   * @param done receives a line for each completed step
+   * @return the report file
    */
   public Path assist(Consumer<String> done) {
     CompletableFuture<Void> finished = new CompletableFuture<>();
@@ -223,7 +224,7 @@ public final class UnsafeRecovery implements AutoCloseable {
               PeerMessageKind.RECOVERY_FACTS,
               request -> CompletableFuture.completedFuture(RecoveryMessages.encode(node.facts())));
       finished.join();
-      // The answer to the last step is on its way.
+      // The reply to the last step is still in flight.
       pause();
     } finally {
       steps.shutdown();
@@ -253,7 +254,6 @@ public final class UnsafeRecovery implements AutoCloseable {
     return file;
   }
 
-  /** Gives the disk up. */
   @Override
   public void close() {
     node.close();

@@ -1,2 +1,2 @@
-/** Going on after a majority is lost: a survivor's process while no server runs on its disk. */
+/** Unsafe recovery after a majority is lost; it runs on a survivor in place of the server. */
 package io.raftwood.server.recovery;

@@ -10,7 +10,7 @@ import io.raftwood.raft.Durations;
 import io.raftwood.raft.jraft.JRaftGroup;
 import java.util.function.Function;
 
-/** What {@code /metrics} tells of how long the replicas' steps take, by group. */
+/** Latency metrics of the replicas, by group. */
 public final class DurationMetrics {
   private final ReplicaHost replicas;
 

@@ -30,9 +30,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What applies the entries of a group, and what its leader does by itself.
+ * The factory of a group's state machines and of its leader's housekeepers.
  *
- * @param trees is told what happens to trees
+ * @param trees counts tree operations
  * @param expiredKeys counts the expired keys that are purged
  * @param isGone whether a node's subscriptions are to be dropped
  * @param scripts is told, by group, the slots that scripts use
@@ -42,7 +42,7 @@ public record GroupMachines(
     LongAdder expiredKeys,
     Predicate<Holder> isGone,
     Function<String, BiConsumer<String, SlotSpan>> scripts) {
-  /** What data groups hold. */
+  /** The backup formats of the data in data groups. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   private static final List<RowSweep> TRIMS = List.of(RedisMachine.TRIM, TreeMachine.TRIM);
@@ -52,9 +52,7 @@ public record GroupMachines(
     this(trees, new LongAdder(), isGone, group -> (name, span) -> {});
   }
 
-  /**
-   * The same, counting the scripts of the groups that {@code self} leads: all replicas run them.
-   */
+  /** A copy that counts scripts only in groups that {@code self} leads: all replicas run them. */
   public GroupMachines counting(
       Crossings crossings, String self, Function<String, Optional<String>> leaderOf) {
     return new GroupMachines(
@@ -69,7 +67,6 @@ public record GroupMachines(
             });
   }
 
-  /** The machines of {@code group}. */
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of(new ClusterMachine())
@@ -82,7 +79,7 @@ public record GroupMachines(
             new RestoreMachine(ARCHIVES));
   }
 
-  /** A machine of each family of requests, but for the cache's. */
+  /** A state machine of each family, except the cache's. */
   public static List<Machine> ofAllFamilies() {
     return List.of(
         new ClusterMachine(),
@@ -94,7 +91,6 @@ public record GroupMachines(
         new RestoreMachine(ARCHIVES));
   }
 
-  /** The housekeepers of {@code group}. */
   List<Housekeeper> housekeepers(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of()

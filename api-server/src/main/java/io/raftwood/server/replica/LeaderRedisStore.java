@@ -19,13 +19,13 @@ import java.util.function.BiFunction;
 
 /**
  * Reads strings and small objects straight from the replicas that lead on this node. A pipeline of
- * {@code GET} then looks at the lease once, and neither its calls nor their answers are encoded.
+ * {@code GET} then checks the lease once, and neither its requests nor their replies are encoded.
  *
- * @param store carries out everything else
+ * @param store executes everything else
  */
 public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, ReplicaHost replicas)
     implements DelegatingRedisStore {
-  /** Behind values of this size the client must have had a chance to take them. */
+  /** After values of this total size, the client must get a chance to read them. */
   private static final int BYTES_AT_ONCE = 16 << 10;
 
   @Override

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Before a planned stop: every group that this node leads is handed to another voter, so that
- * clients meet a pause of milliseconds instead of an election timeout.
+ * The leadership transfer before a planned stop: each group led here goes to another voter, so that
+ * clients see a pause of milliseconds instead of an election timeout.
  */
 public final class LeadershipHandover {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
@@ -86,10 +86,7 @@ public final class LeadershipHandover {
             });
   }
 
-  /**
-   * A voter that answers, a warm one if there is any; JRaft itself waits until it has the whole
-   * log.
-   */
+  /** A live voter, preferably a warm one; JRaft itself waits until it has the whole log. */
   private Optional<PeerId> target(ReplicaStatus status) {
     List<PeerId> alive =
         replicas.replica(status.group()).map(JRaftGroup::aliveFollowers).orElse(List.of());

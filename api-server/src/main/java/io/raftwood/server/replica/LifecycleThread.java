@@ -12,7 +12,6 @@ public final class LifecycleThread implements Executor, AutoCloseable {
 
   private final ExecutorService thread;
 
-  /** A thread called {@code name}. */
   public LifecycleThread(String name) {
     thread = Executors.newSingleThreadExecutor(Daemons.named(name));
   }

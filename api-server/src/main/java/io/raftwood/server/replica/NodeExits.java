@@ -3,14 +3,14 @@ package io.raftwood.server.replica;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.raft.FaultHandler;
 
-/** How a running node ends other than by a stop: by a fault, or because the cluster refuses it. */
+/** The abnormal exits of a running node: a fault, or refusal or removal by the cluster. */
 public interface NodeExits extends FaultHandler {
   /**
-   * The cluster refuses this node after it had begun to serve: it must end. As {@link
+   * The cluster refuses this node after it had begun to serve: it must end. Like {@link
    * FaultHandler#fault} in every other respect.
    */
   void refused(JoinOutcome.Refused why);
 
-  /** This node was removed from the cluster: it must stop in order, with the same exit code. */
+  /** The cluster removed this node: it must stop gracefully, with the exit code of a refusal. */
   void removed(JoinOutcome.Refused why);
 }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 
 /** Takes the seeds of the groups that split on this node. Thread-safe. */
 public final class NodeSeeds implements SplitHost {
-  /** Where they are in the data directory. */
   public static final String DIRECTORY = "seeds";
 
   private final Seeds seeds;
@@ -18,14 +17,13 @@ public final class NodeSeeds implements SplitHost {
   private volatile Runnable onSeed = () -> {};
   private volatile boolean recovering;
 
-  /** Beside {@code raft}, the directory of the Raft state. */
+  /** Keeps the seeds next to {@code raft}, the directory of the Raft state. */
   NodeSeeds(Path raft, ClusterDirectory cluster) {
     this.seeds = new Seeds(raft.resolveSibling(DIRECTORY));
     this.cluster = cluster;
     seeds.sweep();
   }
 
-  /** The seeds on disk. */
   public Seeds stored() {
     return seeds;
   }

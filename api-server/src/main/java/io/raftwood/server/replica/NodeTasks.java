@@ -17,9 +17,9 @@ public final class NodeTasks implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Tasks of {@code part}, which a fault names.
+   * {@code part} names the tasks in a fault's message.
    *
-   * @param runtime whose ticker runs what is periodic
+   * @param runtime whose ticker runs the periodic tasks
    */
   public NodeTasks(String part, JRaftRuntime runtime, NodeExits endings) {
     this.part = part;
@@ -27,13 +27,13 @@ public final class NodeTasks implements AutoCloseable {
     this.endings = endings;
   }
 
-  /** Has {@code task} done now and {@code millis} after each end; it must not block. */
+  /** Runs {@code task} now and {@code millis} after each run; it must not block. */
   public void every(long millis, Runnable task) {
     periodic.add(
         runtime.ticker().scheduleWithFixedDelay(() -> run(task), 0, millis, TimeUnit.MILLISECONDS));
   }
 
-  /** Does {@code task} on this thread, or nothing after the close. */
+  /** Runs {@code task} on this thread, unless closed. */
   public void run(Runnable task) {
     if (closed) {
       return;
@@ -47,7 +47,7 @@ public final class NodeTasks implements AutoCloseable {
     }
   }
 
-  /** Has {@code executor} do {@code task}, or nobody when it takes no more: the node stops then. */
+  /** Runs {@code task} on {@code executor}; drops it if that has shut down. */
   public void run(Executor executor, Runnable task) {
     try {
       executor.execute(() -> run(task));
@@ -56,7 +56,7 @@ public final class NodeTasks implements AutoCloseable {
     }
   }
 
-  /** No more tasks; one that runs may go on. */
+  /** Cancels all tasks; one that is running may finish. */
   @Override
   public void close() {
     closed = true;

@@ -78,13 +78,13 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   private final Set<String> quarantined = new ConcurrentSkipListSet<>();
 
   /**
-   * Where replicas keep what they have.
+   * The storage and memory of the replicas.
    *
    * @param raft directory of their Raft state
    * @param tablets their tablets
-   * @param space that the replica of a group has for more
+   * @param space the free disk space of a group's replica
    * @param changeBytes memory for the newest changes of all replicas
-   * @param eventBudget the same for their events
+   * @param eventBudget memory for their events
    */
   public record Disk(
       Path raft,
@@ -93,7 +93,6 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
       long changeBytes,
       SharedBudget eventBudget) {}
 
-  /** Replicas of the groups that {@code cluster} names. */
   public ReplicaHost(
       JRaftRuntime runtime,
       JRaftGroupSettings settings,
@@ -136,7 +135,6 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     return runtime.snapshotBytesSent();
   }
 
-  /** What every replica says of itself. */
   public List<ReplicaStatus> statuses() {
     return running.values().stream().map(JRaftGroup::status).toList();
   }
@@ -190,7 +188,6 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
         && !directoryOf(group.name()).exists();
   }
 
-  /** Starts this node's replica of {@code group}. */
   public synchronized void start(String group, JoinOutcome.Joined joined) {
     ClusterMap initial = joined.initialMap();
     NodeAddress self = runtime.address();
@@ -235,13 +232,12 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     origin.ifPresent(seed -> SplitEvent.STARTED.log(seed.parent(), group));
   }
 
-  /** For the changes of a replica that is about to start; the replicas share the room equally. */
+  /** A change ring for a replica that is about to start; the replicas share the budget equally. */
   public ChangeRing newRing() {
-    // The meta group has none.
+    // The meta group has no changes, so it is not counted.
     return new ChangeRing(() -> disk.changeBytes() / Math.max(1, running.size() - 1));
   }
 
-  /** The memory for events. */
   public SharedBudget eventBudget() {
     return disk.eventBudget();
   }
@@ -265,7 +261,6 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     }
   }
 
-  /** The groups whose replicas here are quarantined. */
   public Set<String> quarantined() {
     return Collections.unmodifiableSet(quarantined);
   }
@@ -290,7 +285,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     retire(group, directoryOf(group), disk.tablets());
   }
 
-  /** The same for a replica that lives elsewhere. */
+  /** Like {@link #retire(String)}, for a replica in other storage, such as the cache's. */
   public synchronized void retire(String group, ReplicaDirectory directory, TabletStore tablets) {
     LOG.info("{} is no longer placed on this node: deleting its replica", group);
     stop(group);
@@ -306,10 +301,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
         .isPresent();
   }
 
-  /**
-   * Proposes {@code command} if this node leads the meta group; whether it came to anything is seen
-   * in the map.
-   */
+  /** Proposes {@code command} if this node leads the meta group; the result shows in the map. */
   public void tellMeta(ClusterCommand command) {
     replica(ClusterMap.META_GROUP)
         .ifPresent(
@@ -320,7 +312,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             });
   }
 
-  /** What data and meta groups are run with. */
+  /** The settings of the data and meta groups. */
   public JRaftGroupSettings settings() {
     return settings;
   }
@@ -330,14 +322,13 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     return budget;
   }
 
-  /** Is told when a replica must stop. */
   public FaultHandler faults() {
     return faults;
   }
 
   /**
    * Only the incarnation that took part in the formation may found a group, and only where it was
-   * meant to: whoever comes later waits until the leader adds it.
+   * meant to: a later incarnation waits until the leader adds it.
    */
   private static ReplicaSpec.Founders founders(
       ClusterMap initial, String name, JoinOutcome.Joined joined) {
@@ -361,7 +352,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
 
   /** The name of the node behind a peer id. */
   public Optional<String> nodeName(PeerId peer) {
-    // A loop: a follower asks this for each request that it passes on.
+    // Not a stream: a follower calls this for each request that it forwards.
     for (NodeRecord node : cluster.nodes()) {
       if (node.raft().port() == peer.port() && node.raft().host().equals(peer.host())) {
         return Optional.of(node.name());
@@ -383,7 +374,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     return indexes;
   }
 
-  /** How far the data and meta groups here have come; only while no replica runs. */
+  /** The stored state of the data and meta replicas here; only while no replica runs. */
   public List<StoredReplicaState> remains() {
     return groupsOnDisk().stream()
         .filter(group -> !CacheRoster.names(group))
@@ -436,7 +427,6 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     }
   }
 
-  /** Stops all replicas. */
   @Override
   public synchronized void close() {
     List<JRaftGroup> all = new ArrayList<>(running.values());

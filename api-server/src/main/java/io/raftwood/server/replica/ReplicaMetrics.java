@@ -11,7 +11,7 @@ import io.raftwood.raft.jraft.JRaftGroup;
 import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** What {@code /metrics} tells of the replicas on this node, sampled at the scrape. */
+/** Metrics of the replicas on this node, sampled at the scrape. */
 public final class ReplicaMetrics {
   private final ReplicaHost replicas;
 

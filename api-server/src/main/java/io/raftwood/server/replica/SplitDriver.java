@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the split that the cluster map asks for. Runs on every node, and acts for the groups
+ * Executes the split that the cluster map asks for. Runs on every node, and acts for the groups
  * that lead here. Each step follows from the map and the group's state and can be repeated, so any
- * new leader goes on. For one thread.
+ * new leader can continue. For one thread.
  */
 public final class SplitDriver {
   private static final Logger LOG = LoggerFactory.getLogger(SplitDriver.class);
@@ -128,7 +128,7 @@ public final class SplitDriver {
     }
   }
 
-  /** A seed that finds no room is a fault, and would be one on all founders at once. */
+  /** A seed that finds no disk space is a fault, and would be one on all founders at once. */
   private static boolean canClone(JRaftGroup parent) {
     return parent.isSettled() && !parent.gate().space().atMost(DiskSpace.FULL);
   }
@@ -142,7 +142,7 @@ public final class SplitDriver {
             .thenRun(() -> SplitEvent.DONE.log(split.parent(), split.child())));
   }
 
-  /** This node's map may only be too old to have the split. */
+  /** Catches up with the meta group first: this node's map may be too old to have the split. */
   private void cancel(JRaftGroup replica) {
     Ownership own = replica.ownership();
     KernelCommand cancel =
@@ -169,7 +169,7 @@ public final class SplitDriver {
     return replica.propose(command.toCommand(), Deadline.after(STEP_TIME));
   }
 
-  /** Completes when this node's map shows what came of it. */
+  /** Proposes {@code step}; completes when this node's map shows the result. */
   private CompletableFuture<Void> tell(SplitStep step) {
     Deadline deadline = Deadline.after(STEP_TIME);
     return meta.propose(new ClusterCommand.ChangeSplit(step), deadline)

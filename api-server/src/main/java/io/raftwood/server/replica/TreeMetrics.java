@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What {@code /metrics} tells of trees, by group, never by tree. What replicas apply is counted
- * since the start of the process, replayed entries included.
+ * Metrics of trees, by group, never by tree. What replicas apply is counted since the start of the
+ * process, replayed entries included.
  */
 public final class TreeMetrics {
   private final Counter commands;
@@ -23,7 +23,6 @@ public final class TreeMetrics {
   private final Counter merges;
   private final Map<String, TreeHeights> heights = new ConcurrentHashMap<>();
 
-  /** Registers the counters in {@code registry}. */
   public TreeMetrics(PrometheusRegistry registry) {
     commands =
         counter(
@@ -120,14 +119,14 @@ public final class TreeMetrics {
     }
   }
 
-  /** How a command ended: both types are closed families, so there are few of these. */
+  /** A command type and a result type: both are closed families, so there are few pairs. */
   private record Ending(Class<?> command, Class<?> result) {
-    /** As the call is written: {@code setcas}. */
+    /** The name in the API's spelling: {@code setcas}. */
     String commandName() {
       return command.getSimpleName().toLowerCase(Locale.ROOT);
     }
 
-    /** As outcomes are written: {@code key-exists}. */
+    /** The name in the spelling of outcomes: {@code key-exists}. */
     String resultName() {
       return result.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The way to whole groups: those of the cluster map that own slots, through the router. */
+/** The client for requests to whole data groups, through the router. */
 public record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements ReplicatedKvGroups.Client {
   @Override

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where requests go, from the cluster map and what the nodes report. */
+/** Locates groups and their leaders, from the cluster map and the nodes' reports. */
 public final class DirectoryLocator implements GroupLocator {
   private final String self;
   private final ClusterDirectory cluster;

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Where the replicas of a group are by the nodes' reports. While a group moves, the cluster map
- * names replicas that have no changes yet, and omits those that have its history.
+ * Locates a group's replicas from the nodes' reports. While a group moves, the cluster map names
+ * replicas that have no changes yet, and omits those that have its history.
  */
 public record ReportedHosts(
     String self, ClusterDirectory cluster, StatusBoard board, Predicate<String> leads)

@@ -14,7 +14,7 @@ import io.raftwood.routing.RequestRouter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The way of restores to groups: those that own slots, through the router. */
+/** The client through which restores write to the data groups. */
 public record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements ReplicatedRestoreStore.Client {
   @Override

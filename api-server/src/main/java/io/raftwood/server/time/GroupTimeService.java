@@ -28,21 +28,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Answers {@code GROUP_TIME} for the groups that this node leads, and has the bytes of that
- * message.
+ * The service and codec of {@code GROUP_TIME}, for the groups that this node leads.
  *
- * @param cluster which this node belongs to
- * @param replicas of this node
  * @param longQueries where records are counted
  */
 record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor longQueries)
     implements PeerService {
   private static final int FORMAT = 1;
 
-  /** From the request's arrival; enough for some millions of records. */
+  /** The time limit for counting, from the request's arrival; enough for millions of records. */
   private static final Duration COUNTING_TIME = Duration.ofSeconds(3);
 
-  /** Counted in any case, however long the request has waited. */
+  /** This many records are counted however long the request has waited. */
   private static final int COUNT_MIN = 10_000;
 
   static Bytes request(String clusterId, String group, boolean step) {
@@ -50,7 +47,7 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     return out.text(group).u8(step ? 1 : 0).toBytes();
   }
 
-  /** Empty if the node that answers does not lead {@code group}. */
+  /** Empty if the node that replies does not lead {@code group}. */
   static Optional<GroupTime> reply(String group, Bytes bytes) {
     if (bytes.isEmpty()) {
       return Optional.empty();

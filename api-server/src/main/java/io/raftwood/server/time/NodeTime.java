@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /** The lag and lead of all groups, asked of their leaders; and those of this node's replicas. */
 public final class NodeTime implements TimeAdmin {
-  /** Less is made up for by the slew within hours. */
+  /** A smaller gap is closed by slewing within hours. */
   private static final Duration ALARM_GAP = Duration.ofMinutes(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -147,7 +147,7 @@ public final class NodeTime implements TimeAdmin {
         .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
   }
 
-  /** Asks every node, since a leader may be one that the map no longer wants; only it answers. */
+  /** Asks every node, since a leader may be one that the map no longer wants; only it reports. */
   private CompletableFuture<GroupTime> ask(ClusterMap map, GroupRecord group, boolean step) {
     Bytes request = GroupTimeService.request(map.clusterId(), group.name(), step);
     CompletableFuture<GroupTime> reply = new CompletableFuture<>();

@@ -7,16 +7,16 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * How far the time of this node's replicas is ahead of its wall clock, at least. An idle group
- * writes its time down only every few minutes, so time is counted on from when a stamp was first
- * seen here; the lead would otherwise seem to shrink in between. Thread-safe.
+ * A lower bound on how far replicated time is ahead of this node's wall clock. An idle group
+ * records its time only every few minutes, so time is counted on from when a stamp was first seen
+ * here; the lead would otherwise seem to shrink in between. Thread-safe.
  */
 final class TimeLeads {
   private final LongSupplier nanos;
   private final LongSupplier wallMillis;
   private final Map<String, Stamp> stamps = new HashMap<>();
 
-  /** By the monotonic clock {@code nanos} and the wall clock {@code wallMillis}. */
+  /** {@code nanos} is a monotonic clock. */
   TimeLeads(LongSupplier nanos, LongSupplier wallMillis) {
     this.nanos = nanos;
     this.wallMillis = wallMillis;

@@ -1,4 +1,2 @@
-/**
- * The lag of replicated time as operators see it: alarm, metric, and the step that they ask for.
- */
+/** Administration of replicated time: alarms and metrics for its lag, and manual steps. */
 package io.raftwood.server.time;

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the JVM's optimizing compiler yield to the threads that answer requests. It computes for
- * minutes after a start, and on a machine with few cores a request waits behind it at each change
- * of threads. The JVM's own flag would hold back the quick compiler too, which the requests need.
+ * Lowers the priority of the JVM's optimizing compiler. It runs for minutes after a start, and on a
+ * machine with few cores a request waits behind it at each thread switch. The JVM's own flag would
+ * hold back the quick compiler too, which the requests need.
  */
 public final class CompilerPriority {
   private static final Logger LOG = LoggerFactory.getLogger(CompilerPriority.class);
@@ -25,7 +25,7 @@ public final class CompilerPriority {
 
   private CompilerPriority() {}
 
-  /** Lowers it by {@code renice}; does not wait. Where that fails the node does without. */
+  /** Runs {@code renice} without waiting for it; a failure is harmless. */
   public static void lower() {
     try {
       List<String> command = new ArrayList<>(List.of("renice", Integer.toString(NICE), "-p"));

@@ -37,11 +37,11 @@ final class ScratchClients implements AutoCloseable {
   }
 
   /**
-   * Sends a request of one kind on each connection, and waits for the answers. With fewer of a kind
-   * than in the round before, the node would wait for the rest so that they share an entry.
+   * Sends a request of one kind on each connection, and waits for the responses. With fewer of a
+   * kind than in the round before, the node would wait for the rest so that they share an entry.
    *
-   * @return how many were answered
-   * @throws IOException when one was refused, or not answered
+   * @return the number of responses
+   * @throws IOException when one was rejected, or got no response
    */
   int round() throws IOException {
     int choice = random.nextInt(20);

@@ -41,7 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * through that. One thread starts and closes it.
  */
 final class ScratchGroup implements AutoCloseable {
-  /** No group of a cluster is called so. */
+  /** No group of a cluster has this name. */
   static final String NAME = "warm-up";
 
   private static final String LEADER = "leader";
@@ -57,7 +57,7 @@ final class ScratchGroup implements AutoCloseable {
   private final List<RocksDbTabletStore> tablets = new ArrayList<>();
   private final Map<String, JRaftGroup> replicas = new ConcurrentHashMap<>();
 
-  /** One that will keep its files below {@code directory}; nothing runs yet. */
+  /** Keeps its files below {@code directory}; starts nothing yet. */
   ScratchGroup(JRaftRuntime runtime, Path directory, FaultHandler faults) {
     this.runtime = runtime;
     this.directory = directory;
@@ -122,7 +122,7 @@ final class ScratchGroup implements AutoCloseable {
   private RequestRouter router(String role) {
     return new RequestRouter(
         new Locator(role, runtime.address()),
-        // The learner answers no reads: it would often wait for a heartbeat to know of a commit.
+        // The learner serves no reads: it would often wait for a heartbeat to know of a commit.
         group -> leader().filter(replica -> role.equals(LEADER)),
         runtime.ownPort().orElse(runtime.transport()),
         runtime.ticker(),

@@ -17,12 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a node that was just started answer requests on scratch data. The JVM compiles only code that
- * has run often: without this the first clients wait for seconds. Whatever goes wrong here ends the
- * warm-up, never the node. Thread-safe.
+ * The JIT warm-up: a newly started node serves requests on scratch data. The JVM compiles only code
+ * that has run often: without this the first clients wait for seconds. Whatever goes wrong here
+ * ends the warm-up, never the node. Thread-safe.
  */
 public final class WarmUp implements AutoCloseable {
-  /** Where the scratch data is in the data directory. */
   public static final String DIRECTORY = "warm-up";
 
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -40,7 +39,7 @@ public final class WarmUp implements AutoCloseable {
   private volatile boolean begun;
   private volatile boolean enough;
 
-  /** Of the node with this data directory; it takes {@code limit} at most, which may be zero. */
+  /** The warm-up takes at most {@code limit}, which may be zero. */
   public WarmUp(Path dataDirectory, Duration limit, JRaftRuntime runtime) {
     this.directory = dataDirectory.resolve(DIRECTORY);
     this.limit = limit;
@@ -50,14 +49,14 @@ public final class WarmUp implements AutoCloseable {
   /**
    * Begins, on a thread of its own, once the node's ports are open.
    *
-   * @param ports has HTTP serve the records that it is given
+   * @param ports opens a private HTTP port for a store
    */
   public void start(Function<KvStore, PrivatePort> ports) {
     begun = true;
     Daemons.start("warm-up", () -> run(ports));
   }
 
-  /** Whether the node is still to be spared. */
+  /** Whether the warm-up is in progress, so that clients should prefer other nodes. */
   public boolean isUnderWay() {
     return !limit.isZero() && !enough;
   }
@@ -70,7 +69,7 @@ public final class WarmUp implements AutoCloseable {
   }
 
   private void run(Function<KvStore, PrivatePort> ports) {
-    // A node that was killed may have left some.
+    // A node that was killed may have left scratch data.
     deleteScratchData();
     try {
       if (isUnderWay()) {
@@ -120,7 +119,7 @@ public final class WarmUp implements AutoCloseable {
     }
   }
 
-  /** Ends it, and waits a moment for its replicas to stop. */
+  /** Ends the warm-up, and waits briefly for its replicas to stop. */
   @Override
   public void close() {
     enough = true;

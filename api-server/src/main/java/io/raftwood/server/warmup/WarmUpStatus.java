@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Who is told that this node warms up: load balancers, other nodes, monitoring. Thread-safe. */
+/** Publishes the warm-up state to load balancers, other nodes and monitoring. Thread-safe. */
 public final class WarmUpStatus {
   private static final Duration TELL_TIME = Duration.ofSeconds(1);
 
@@ -26,7 +26,6 @@ public final class WarmUpStatus {
   /** Whether the node has called itself ready: another one that gets warm does not change that. */
   private volatile boolean serving;
 
-  /** Of the one of {@code nodes} that is called {@code self}; it is slow while {@code warming}. */
   public WarmUpStatus(
       String self, BooleanSupplier warming, Supplier<List<NodeRecord>> nodes, StatusBoard board) {
     this.self = self;
@@ -36,8 +35,8 @@ public final class WarmUpStatus {
   }
 
   /**
-   * The other checks of {@code /readyz}, and one for the warm-up while that is under way. It fails
-   * only if clients have a warm node to go to: slow answers are better than none.
+   * The other checks of {@code /readyz}, and one for the warm-up while that runs. It fails only if
+   * clients have a warm node to go to: slow responses are better than none.
    */
   public List<HealthCheck> addTo(List<HealthCheck> others) {
     if (!warming.getAsBoolean()) {
@@ -58,14 +57,14 @@ public final class WarmUpStatus {
     return checks;
   }
 
-  /** A node can catch up before the first report reaches it: who was not heard yet may be warm. */
+  /** A node can catch up before the first report reaches it: an unheard node may be warm. */
   private boolean isAnotherWarmNode(NodeRecord node) {
     return !node.name().equals(self)
         && board.mayBeUp(node.name())
         && !board.warming().contains(node.name());
   }
 
-  /** Tells the nodes, while it is so. Older builds refuse the message. */
+  /** Tells all nodes while this one warms up. Older builds reject the message. */
   public void tell(PeerTransport transport) {
     if (warming.getAsBoolean()) {
       for (NodeRecord node : nodes.get()) {
@@ -76,7 +75,6 @@ public final class WarmUpStatus {
     }
   }
 
-  /** Shows it in {@code /metrics}. */
   public void register(PrometheusRegistry registry) {
     GaugeWithCallback.builder()
         .name("raftwood_warming_up")

@@ -1,2 +1,2 @@
-/** What a node does after its start so that its code is compiled before clients come. */
+/** The JIT warm-up, which gets a node's code compiled before clients arrive. */
 package io.raftwood.server.warmup;
