@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a user would else type with every command: where the cluster is, and who asks. Its keys are
- * names of options.
+ * The client configuration file: defaults for the endpoints and credentials, so that they need not
+ * be typed with every command. Its keys are option names.
  */
 final class ClientFile {
   private static final String OPTION = "--client-config";
@@ -18,16 +18,14 @@ final class ClientFile {
   private static final String HOME = "HOME";
   private static final Path USUAL = Path.of(".config", "raftwood", "client.yaml");
 
-  /**
-   * Commands that ask a cluster. Others have options of the same names that mean something else.
-   */
+  /** Commands that use the file. Others have options of the same names with other meanings. */
   private static final Set<String> COMMANDS =
       Set.of("admin", "backup", "bench", "export", "import", "kv", "tree", "user", "wipe");
 
   private ClientFile() {}
 
   /**
-   * Values by the options' names, for the command that {@code args} name; empty without a file.
+   * The defaults by option name for the command in {@code args}; empty if there is no file.
    *
    * @throws CommandFailedException (usage) when the file cannot be used
    */
@@ -45,7 +43,7 @@ final class ClientFile {
     return home != null && Files.exists(usual) ? ClientYaml.read(usual) : Map.of();
   }
 
-  /** Looked for before the command line is read, because it decides what options default to. */
+  /** Finds the option before picocli parses the command line, since the file supplies defaults. */
   private static Optional<String> given(List<String> args) {
     int end = args.contains("--") ? args.indexOf("--") : args.size();
     for (int at = 0; at < end; at++) {

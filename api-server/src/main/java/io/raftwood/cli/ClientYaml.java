@@ -15,12 +15,12 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads a {@link ClientFile}. Apart from it, so that a command without one loads no parser. */
+/** The parser of a {@link ClientFile}. Separate, so that a command without one loads no YAML. */
 final class ClientYaml {
   private static final List<String> KEYS =
       List.of("ca", "cert", "endpoints", "key", "password-file", "user");
 
-  /** Their relative paths start at the file. */
+  /** Keys whose values are paths, which are resolved against the file's directory. */
   private static final Set<String> FILES = Set.of("ca", "cert", "key", "password-file");
 
   private final Path file;
@@ -30,7 +30,7 @@ final class ClientYaml {
   }
 
   /**
-   * The values of {@code file} by the options' names.
+   * The values of {@code file} by option name.
    *
    * @throws CommandFailedException (usage) when it cannot be used
    */
@@ -64,7 +64,7 @@ final class ClientYaml {
     return values;
   }
 
-  /** A list as an option has it: with commas. */
+  /** Joins a YAML list with commas, as on the command line. */
   private String text(Node node) {
     return node instanceof SequenceNode list
         ? list.getValue().stream().map(this::scalar).collect(Collectors.joining(","))

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Which nodes a cluster has now. Configurations name those that it began with: they are not edited
- * when nodes come and go.
+ * A lookup of a cluster's current members. Configuration files list only the initial nodes: they
+ * are not edited when the membership changes.
  */
 final class ClusterNodes {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -25,10 +25,10 @@ final class ClusterNodes {
   private ClusterNodes() {}
 
   /**
-   * HTTP addresses by name, of nodes that have ever started, as the newest cluster map that one of
-   * {@code endpoints} has; empty if none tells it.
+   * HTTP addresses by node name, from the newest cluster map among {@code endpoints}; empty if none
+   * returns a map. Omits nodes that have never started.
    *
-   * @param authorization asked for only if a node wants it
+   * @param authorization called only if a node responds with 401
    */
   static Optional<Map<String, String>> of(
       NodeClient client, Collection<String> endpoints, Supplier<Optional<String>> authorization) {

@@ -8,11 +8,11 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Options with a value can be given as a variable: {@code --endpoints} as {@code
- * RAFTWOOD_ENDPOINTS}; those of {@code dev} with {@code RAFTWOOD_DEV_} in front, since the bare
- * names are settings of a node. Switches cannot: a variable left behind must not erase a directory;
- * nor can those options of {@code kv}, {@code tree} and {@code cluster} that say what is done. What
- * no variable gives may stand in a {@link ClientFile}.
+ * Option defaults from environment variables, and then from the {@link ClientFile}. {@code
+ * --endpoints} is {@code RAFTWOOD_ENDPOINTS}; options of {@code dev} have the prefix {@code
+ * RAFTWOOD_DEV_}, since the plain names are node settings. Boolean flags have no variable, so that
+ * a forgotten one cannot erase a directory; nor do the options of {@code kv}, {@code tree} and
+ * {@code cluster} that define the operation.
  */
 final class EnvironmentDefaults implements IDefaultValueProvider {
   private static final Set<String> OF_CALLS =
@@ -31,11 +31,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
   private final Map<String, String> environment;
   private final Map<String, String> clientFile;
 
-  /**
-   * Takes values from {@code environment}, and else from {@code clientFile}.
-   *
-   * @param clientFile by the options' names
-   */
+  /** Both maps hold defaults: {@code environment} by variable, {@code clientFile} by option. */
   EnvironmentDefaults(Map<String, String> environment, Map<String, String> clientFile) {
     this.environment = environment;
     this.clientFile = clientFile;

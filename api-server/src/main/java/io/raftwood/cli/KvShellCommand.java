@@ -122,7 +122,7 @@ final class KvShellCommand implements Callable<Integer> {
 
       @Override
       public void close() {
-        // Standard input is the process's.
+        // Standard input belongs to the process and stays open.
       }
     };
   }
@@ -187,7 +187,7 @@ final class KvShellCommand implements Callable<Integer> {
     return code;
   }
 
-  /** Unless the line says otherwise, its words are read as tables show them. */
+  /** Defaults the line's encoding to the escapes that tables print. */
   private static void addEncoding(List<String> args) {
     boolean said = args.stream().anyMatch(arg -> arg.startsWith("--encoding"));
     if (!said) {
@@ -210,7 +210,7 @@ final class KvShellCommand implements Callable<Integer> {
     return environment;
   }
 
-  /** Standard input, which the shell itself reads. */
+  /** A stand-in for standard input that fails on read: the shell consumes the real one. */
   private static final class TakenInput extends InputStream {
     @Override
     public int read() throws IOException {

@@ -66,7 +66,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "RAFTWOOD_USER, RAFTWOOD_PASSWORD."
     })
 public final class RaftwoodMain implements Runnable {
-  /** In the order in which the help lists them. */
+  /** The top-level commands, in the order of the help. */
   private static final List<String> COMMANDS =
       List.of(
           "server",
@@ -88,7 +88,7 @@ public final class RaftwoodMain implements Runnable {
           "man",
           "version");
 
-  /** These read all the others. */
+  /** Commands that need all other commands to be registered. */
   private static final Set<String> WITH_ALL = Set.of("generate-completion", "man");
 
   /** Types that no option has: picocli would load their classes, and the module java.sql. */
@@ -105,7 +105,7 @@ public final class RaftwoodMain implements Runnable {
   public static void main(String[] args) {
     boolean server = args.length > 0 && args[0].equals("server");
     if (!server) {
-      // What a command prints is its result; no library adds to it.
+      // Keeps library logging out of the command's output.
       System.setProperty(StartupLogging.SILENT, "true");
     }
     // Scripts can store the texts of errors, so all replicas have to format numbers alike.
@@ -114,7 +114,7 @@ public final class RaftwoodMain implements Runnable {
     Map<String, String> environment = System.getenv();
     CliContext context =
         new CliContext(
-            // As a method reference it would load the server for every command.
+            // A method reference would load the server's classes for every command.
             config -> ServerMain.run(config),
             () -> NodeLaunch.ofThisProgram(environment, RaftwoodMain.class),
             environment,
@@ -125,9 +125,9 @@ public final class RaftwoodMain implements Runnable {
   }
 
   /**
-   * One of {@link #COMMANDS} that runs or looks after nodes.
+   * Creates one of {@link #COMMANDS}.
    *
-   * @param arguments behind the command's name
+   * @param arguments those after the command's name
    */
   private Object command(String name, List<String> arguments) {
     return switch (name) {
@@ -145,7 +145,7 @@ public final class RaftwoodMain implements Runnable {
     };
   }
 
-  /** One that asks a cluster. */
+  /** Creates a command that is a client of a running cluster. */
   private Object clientCommand(String name, List<String> arguments) {
     StandardStreams streams = context.streams();
     return switch (name) {
@@ -161,14 +161,14 @@ public final class RaftwoodMain implements Runnable {
     };
   }
 
-  /** {@code kv} with those below it. */
+  /** {@code kv} with its subcommands, including the shell. */
   static LazySubcommands kv(CliContext context) {
     return KvCli.with(context.streams()).with("shell", arguments -> new KvShellCommand(context));
   }
 
   /**
-   * Adds the commands that {@code args} can mean. Making all of them takes picocli a second of CPU
-   * in a JVM that has just begun, which a server's start and each call of {@code kv} would pay for.
+   * Adds only the commands that {@code args} can refer to. Building all of them costs picocli a
+   * second of CPU in a cold JVM, which would delay every server start and {@code kv} call.
    */
   private void addCommands(CommandLine line, String... args) {
     List<String> arguments = List.of(args);
@@ -190,7 +190,7 @@ public final class RaftwoodMain implements Runnable {
     CommandLine line = new CommandLine(this);
     addCommands(line, args);
     line.setOut(out).setErr(err);
-    // A key or value may begin with @: it is no name of a file with arguments.
+    // A key or value may begin with @, which picocli would take for an argument file.
     line.setExpandAtFiles(false);
     line.setUsageHelpAutoWidth(true);
     try {
@@ -206,7 +206,7 @@ public final class RaftwoodMain implements Runnable {
     return line.execute(args);
   }
 
-  /** A command is always wanted. */
+  /** Runs only if no subcommand was given, which is a usage error. */
   @Override
   public void run() {
     throw new ParameterException(spec.commandLine(), "a command is missing");

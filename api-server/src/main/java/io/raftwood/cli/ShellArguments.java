@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of {@code kv shell} as words. Blanks part words; {@code '...'} and {@code "..."} keep them
- * together. Backslashes stay, with what follows them: they are decoded as bytes later ({@code
- * --encoding escaped}), so that a word can be any bytes.
+ * The tokenizer of {@code kv shell}. Whitespace separates arguments, except within {@code '...'}
+ * and {@code "..."}. Backslash escapes are kept and decoded later ({@code --encoding escaped}), so
+ * that an argument can hold any bytes.
  */
 final class ShellArguments {
   private final List<String> words = new ArrayList<>();
@@ -17,7 +17,7 @@ final class ShellArguments {
   private ShellArguments() {}
 
   /**
-   * The words of {@code line}; none if it is blank or a comment ({@code #} at its beginning).
+   * The arguments of {@code line}; none if it is blank or a comment ({@code #} at its beginning).
    *
    * @throws IllegalArgumentException when a quote is not closed
    */

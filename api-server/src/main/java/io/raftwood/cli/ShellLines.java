@@ -3,7 +3,7 @@ package io.raftwood.cli;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Where the lines of {@code kv shell} come from. */
+/** The input of {@code kv shell}: a terminal or a pipe. */
 interface ShellLines extends AutoCloseable {
   /** The next line; empty at the end. */
   Optional<String> next() throws IOException;

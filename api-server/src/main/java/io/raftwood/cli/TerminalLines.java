@@ -18,7 +18,7 @@ import org.jline.terminal.TerminalBuilder;
 import picocli.AutoComplete;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Lines that are typed: edited, remembered, completed. */
+/** Interactive shell input, with line editing, history and completion. */
 final class TerminalLines implements ShellLines {
   private static final String PROMPT = "kv> ";
 
@@ -33,18 +33,18 @@ final class TerminalLines implements ShellLines {
   /**
    * Opens this process's terminal.
    *
-   * @param commands what is completed
-   * @param history where lines are kept; empty = nowhere
+   * @param commands the commands to offer for completion
+   * @param history the history file; empty = do not save the history
    */
   static TerminalLines open(CommandSpec commands, Optional<Path> history) throws IOException {
     return on(TerminalBuilder.builder().system(true).build(), commands, history);
   }
 
-  /** The same on another terminal. */
+  /** Like {@link #open}, but on the given terminal. */
   static TerminalLines on(Terminal terminal, CommandSpec commands, Optional<Path> history)
       throws IOException {
     DefaultParser parser = new DefaultParser();
-    // Backslashes and exclamation marks are part of records.
+    // Backslashes and exclamation marks are ordinary characters in keys and values.
     parser.setEscapeChars(new char[0]);
     LineReaderBuilder builder =
         LineReaderBuilder.builder()
@@ -53,7 +53,7 @@ final class TerminalLines implements ShellLines {
             .parser(parser)
             .completer((reader, line, candidates) -> complete(commands, line, candidates))
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
-            // A line that begins with a blank is not kept: for what must not lie on the disk.
+            // A leading space keeps a line, such as one with a secret, out of the history.
             .variable(LineReader.HISTORY_IGNORE, " *");
     if (history.isPresent()) {
       Path file = history.get();
@@ -63,7 +63,7 @@ final class TerminalLines implements ShellLines {
     return new TerminalLines(terminal, builder.build());
   }
 
-  /** Commands, options and the words that an option may have. */
+  /** Completes command names, options and option values. */
   static void complete(CommandSpec commands, ParsedLine line, List<Candidate> candidates) {
     String[] words = line.words().toArray(String[]::new);
     List<CharSequence> found = new ArrayList<>();
@@ -77,7 +77,7 @@ final class TerminalLines implements ShellLines {
       try {
         return Optional.of(reader.readLine(PROMPT));
       } catch (UserInterruptException e) {
-        // Ctrl-C gives the line up, not the shell.
+        // Ctrl-C discards the line but does not exit the shell.
       } catch (EndOfFileException e) {
         return Optional.empty();
       }

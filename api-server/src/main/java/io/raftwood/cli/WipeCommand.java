@@ -136,7 +136,7 @@ final class WipeCommand implements Callable<Integer> {
         });
   }
 
-  /** Where nodes serve plain HTTP for themselves only, they are asked over TLS. */
+  /** A node's endpoint: its HTTPS port if plain HTTP is restricted to loopback. */
   private static String reachable(ServerConfig config, String http) {
     String host = Endpoint.parse(http).host();
     boolean closed = !config.http().plain() && !Endpoint.isLoopback(host);
@@ -145,7 +145,7 @@ final class WipeCommand implements Callable<Integer> {
         : http;
   }
 
-  /** Why {@code node} cannot be relied on; empty if it can. */
+  /** Why the node at {@code http} is not ready; empty if it is. */
   private static String state(NodeClient client, String http) {
     try {
       NodeClient.Response response = client.ask("GET", http, "/readyz", ASK_TIMEOUT);

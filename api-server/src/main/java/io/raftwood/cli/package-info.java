@@ -1,9 +1,8 @@
 /**
- * The program {@code raftwood}: finds the command that is wanted, and turns failures into exit
- * codes.
+ * The command line program {@code raftwood}: command dispatch and exit codes.
  *
- * <p>Belongs here: the main class, where options default to, and commands that are too small for a
- * package of their own. Does not belong here: a node's own work; commands reach a cluster over HTTP
- * only. They run on the main thread.
+ * <p>Belongs here: the main class, option defaults, and commands that are too small for a package
+ * of their own. Does not belong here: a node's own work; commands reach a cluster over HTTP only.
+ * They run on the main thread.
  */
 package io.raftwood.cli;

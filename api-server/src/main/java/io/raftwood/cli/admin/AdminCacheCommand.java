@@ -37,7 +37,6 @@ final class AdminCacheCommand implements Callable<Integer> {
 
   @Mixin private AdminOptions options = new AdminOptions();
 
-  /** Reads the confirmation from {@code streams}. */
   AdminCacheCommand(StandardStreams streams) {
     this.streams = streams;
   }
@@ -75,7 +74,7 @@ final class AdminCacheCommand implements Callable<Integer> {
     NodeFanOut nodes = new NodeFanOut(asked);
     nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
     if (nodes.metUnknownPath()) {
-      // It would keep its vote, and the others would have given up theirs for nothing.
+      // The older node would keep its vote, and the others would give up theirs for nothing.
       throw new CommandFailedException(
           ExitCode.FAILED,
           "a node runs an older version: upgrade it first; the cache was not reset");

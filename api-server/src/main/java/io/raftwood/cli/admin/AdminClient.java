@@ -21,23 +21,23 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Asks nodes in turn until one gives an answer that another one would give, too. One that stays
- * silent holds up no other. For one thread.
+ * The HTTP client of admin commands. It tries the nodes in turn until one gives a definite
+ * response; an unresponsive node does not delay the others. Not thread-safe.
  */
 final class AdminClient {
   private static final int OK = 200;
   private static final byte[] NO_BODY = new byte[0];
 
-  /** What every node would say alike. */
+  /** Statuses that every node would return alike, so failover is pointless. */
   private static final Set<Integer> DEFINITE = Set.of(400, 401, 403, 409);
 
-  /** What changes nothing that matters, however often it is done. */
+  /** The prefix of the paths whose POST requests are safe to repeat. */
   private static final String HARMLESS = "/admin/level";
 
   private final NodeClient client;
   private final AdminOptions options;
 
-  /** In the order in which they are asked: who stayed silent is the last. */
+  /** The endpoints in the order in which they are tried, unresponsive ones last. */
   private final List<String> endpoints;
 
   private Optional<String> authorization;
@@ -51,7 +51,7 @@ final class AdminClient {
     this.client = new NodeClient(identity.encryption());
   }
 
-  /** From now on asks as the user of {@code header}, unless the options name one. */
+  /** Uses {@code header} as authorization from now on, unless the options name a user. */
   void asIfUnnamed(String header) {
     authorization = authorization.or(() -> Optional.of(header));
   }
@@ -65,13 +65,13 @@ final class AdminClient {
   String ask(String method, String path, byte[] body) {
     boolean repeatable = method.equals("GET") || path.startsWith(HARMLESS);
     if (!repeatable && endpoints.size() > 1) {
-      // A change goes to one node only, so it has to be one that answers.
+      // A change is sent to one node only, so first find one that responds.
       new Round("GET", "/livez", NO_BODY, true).findResponding();
     }
     return new Round(method, path, body, repeatable).response();
   }
 
-  /** As {@link #ask}, for a job: the node that answers runs it, and is asked first from now on. */
+  /** Starts or polls a job. The responding node runs it, so it is tried first from now on. */
   String poll(String path) {
     Round round = new Round("POST", path, NO_BODY, true);
     String body = round.response();
@@ -80,10 +80,10 @@ final class AdminClient {
   }
 
   /**
-   * The cluster's status, from the node that knows most of it: one that came back with an empty
-   * disk, or is cut off, does not speak for the others.
+   * The cluster's status from the node with the most complete view, since one that has lost its
+   * disk or is partitioned would mislead.
    *
-   * @param strangers is told who knows no cluster, if another one does
+   * @param strangers receives the endpoints that belong to no cluster, if another one does
    */
   String status(Consumer<List<String>> strangers) {
     Round round = new Round("GET", "/admin/status", NO_BODY, true);
@@ -103,7 +103,7 @@ final class AdminClient {
     return best;
   }
 
-  /** One request to the nodes. */
+  /** One request, with its attempts on the nodes. */
   private final class Round {
     private final ParallelRequests<NodeClient.Response> questions = new ParallelRequests<>();
     private final Map<String, String> refusals = new LinkedHashMap<>();
@@ -140,16 +140,16 @@ final class AdminClient {
               : "no node responded; check that the nodes are running, and --endpoints:" + all);
     }
 
-    /** Puts those that answer before those that do not. */
+    /** Sorts responsive endpoints before unresponsive ones. */
     void findResponding() {
       try {
         response();
       } catch (CommandFailedException e) {
-        // Whoever is asked next says so again, and why.
+        // The request that follows fails too, and reports the reason.
       }
     }
 
-    /** What the others say beside {@code first}, by endpoint; who is slow is left out. */
+    /** Response bodies by endpoint: {@code first} and those of all other nodes that are prompt. */
     Map<String, String> othersToo(String first) {
       Map<String, String> all = new LinkedHashMap<>(Map.of(responding, first));
       List<String> others =
@@ -171,7 +171,7 @@ final class AdminClient {
       questions.ask(endpoint, options.timeout(), question(endpoint));
     }
 
-    /** So long that all are asked in half of the time, however short that is. */
+    /** The delay before the next node is tried, such that all are tried in half the timeout. */
     private Duration patience() {
       Duration share = options.timeout().dividedBy(2L * endpoints.size());
       return share.compareTo(ParallelRequests.PATIENCE) < 0 ? share : ParallelRequests.PATIENCE;

@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code raftwood admin ...}: what operators ask of a running cluster. */
+/** {@code raftwood admin}: the operator's commands for a running cluster. */
 @Command(
     name = "admin",
     mixinStandardHelpOptions = true,
@@ -30,7 +30,7 @@ public final class AdminCommand extends CommandGroup {
     this.streams = streams;
   }
 
-  /** The command with all that belong to it. */
+  /** The command with its subcommands. */
   public static CommandLine line(CliContext context) {
     StandardStreams streams = context.streams();
     return new CommandLine(new AdminCommand(streams))

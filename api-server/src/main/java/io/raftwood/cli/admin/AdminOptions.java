@@ -19,20 +19,18 @@ final class AdminOptions extends ConnectionOptions {
       description = "Timeout for each node (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  /** How a result is printed. */
   enum Output {
-    /** For people. */
+    /** Human-readable. */
     table,
-    /** For programs: the node's answer as it is. */
+    /** The node's response, unchanged. */
     json
   }
 
-  /** Whether the node's answer is wanted as it is. */
   boolean json() {
     return output == Output.json;
   }
 
-  /** How long to wait for each node. */
+  /** The timeout for each node. */
   Duration timeout() {
     return Duration.ofSeconds(timeoutSeconds);
   }

@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * When the nodes' certificates expire. A node that runs an older release, or has just started, has
- * not told the others: it is asked itself.
+ * The expiry dates of the nodes' certificates. A node that runs an older release, or has just
+ * started, has not reported its date to the others, so it is queried directly.
  */
 final class CertificateExpiries {
   private static final int OK = 200;
@@ -24,8 +24,8 @@ final class CertificateExpiries {
   private CertificateExpiries() {}
 
   /**
-   * Days by the nodes' names; empty if the node that gave {@code status} has no certificate, for
-   * then nobody is asked. Who does not answer soon is left out.
+   * Expiry dates by node name, omitting slow nodes. If {@code status} has no date, as from a node
+   * without a certificate, no node is queried and the result is empty.
    */
   static Map<String, String> of(String status, AdminOptions options) {
     Map<String, String> ends = new HashMap<>();

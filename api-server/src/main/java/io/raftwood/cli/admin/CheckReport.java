@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What {@code POST /admin/check} says: the hashes of all replicas.
+ * The response of {@code POST /admin/check}: the hashes of all replicas.
  *
- * @param lines one for each replica, in the order of the answer
+ * @param lines one for each replica, in the order of the response
  */
 record CheckReport(List<Line> lines) {
   /**
@@ -56,7 +56,7 @@ record CheckReport(List<Line> lines) {
         > 1;
   }
 
-  /** {@code equal}, {@code UNEQUAL}, or why nothing can be said. */
+  /** {@code equal}, {@code UNEQUAL}, or the reason why the replica has no hash. */
   String verdict(Line line) {
     if (line.hash().isEmpty()) {
       return "unknown: " + line.detail();
@@ -64,7 +64,7 @@ record CheckReport(List<Line> lines) {
     return unequal(line.group()) ? "UNEQUAL" : "equal";
   }
 
-  /** The exit code: 1 when replicas differ, 3 when one did not answer or there is none, else 0. */
+  /** The exit code: 1 when replicas differ, 3 when one did not respond or there is none, else 0. */
   int exitCode() {
     if (lines.stream().anyMatch(line -> unequal(line.group()))) {
       return ExitCode.FAILED;

@@ -7,7 +7,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** The question before a command that destroys data. */
+/** The confirmation prompt of commands that destroy data. */
 final class Confirmation {
   private Confirmation() {}
 

@@ -11,7 +11,7 @@ final class ForceOption {
               + " would shrink.")
   private boolean force;
 
-  /** What to append to a query. */
+  /** The query string suffix; empty without the option. */
   String parameter() {
     return force ? "&force=true" : "";
   }

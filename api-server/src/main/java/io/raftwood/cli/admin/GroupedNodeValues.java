@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What nodes say of named things, those together that say the same. */
+/** Key-value pairs reported by nodes, with the nodes grouped by equal values. */
 final class GroupedNodeValues {
   private static final String ALL = "all";
 
@@ -14,16 +14,11 @@ final class GroupedNodeValues {
   private final boolean complete;
   private int nodes;
 
-  /**
-   * Nothing so far.
-   *
-   * @param complete whether all nodes of the cluster will be added; else they are always named
-   */
+  /** Unless {@code complete}, which promises all nodes, the table never abbreviates to "all". */
   GroupedNodeValues(boolean complete) {
     this.complete = complete;
   }
 
-  /** Takes down all that {@code node} says. */
   void add(String node, Map<String, String> values) {
     nodes++;
     values.forEach(
@@ -34,7 +29,7 @@ final class GroupedNodeValues {
                 .add(node));
   }
 
-  /** A line for each thing and each of its values, with the nodes that say so. */
+  /** A row for each key and distinct value, with the nodes that report it. */
   TextTable table(String keyTitle, String valueTitle) {
     TextTable table = new TextTable(keyTitle, valueTitle, "NODES");
     nodesByValue.forEach(

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
 final class GroupsCommand extends CommandGroup {
   private final StandardStreams streams;
 
-  /** Asks as {@code streams} allow. */
   GroupsCommand(StandardStreams streams) {
     this.streams = streams;
   }

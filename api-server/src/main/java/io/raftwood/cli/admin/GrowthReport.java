@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What {@code GET /admin/growth} says. */
+/** The response of {@code GET /admin/growth}. */
 record GrowthReport(JSONObject json) {
   static GrowthReport fetch(AdminClient calls) {
     return parse(calls.ask("GET", "/admin/growth", new byte[0]));
@@ -50,7 +50,7 @@ record GrowthReport(JSONObject json) {
     return json.getBooleanValue("blocked");
   }
 
-  /** The steps, and the groups that they lead to. */
+  /** The planned steps and the resulting groups. */
   String plan() {
     TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS");
     for (JSONObject group :
@@ -77,7 +77,7 @@ record GrowthReport(JSONObject json) {
             + json.getString("waitingFor");
   }
 
-  /** How far counts, trims and copies are, to be appended to {@link #progress}. */
+  /** The progress of counts, trims and copies, to be appended to {@link #progress}. */
   String details() {
     StringBuilder text = new StringBuilder();
     for (JSONObject group : StatusReport.objects(json, "groups")) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Follows growth to its end, with a line on standard error for each state that it sees. */
+/** The wait for growth to finish. It prints each new state to standard error. */
 record GrowthWait(CommandSpec spec, AdminOptions options, AdminClient calls) {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int POLLS_PER_DETAIL_LINE = 20;

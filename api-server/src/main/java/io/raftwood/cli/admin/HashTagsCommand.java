@@ -64,7 +64,7 @@ final class HashTagsCommand implements Callable<Integer> {
     JSONObject status = JSON.parseObject(calls.poll(PATH + "/" + wanted));
     long begun = status.getLongValue("version");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    // Another node may answer from a map that is older than the change.
+    // Another node may respond from a cluster map that predates the change.
     while (status.getBooleanValue("changing") || status.getLongValue("version") < begun) {
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(

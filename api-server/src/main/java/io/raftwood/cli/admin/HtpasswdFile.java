@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The users in a file of lines {@code user:password}, as hustdb has it: plain text. Files of the
- * same name that Apache and others write hold hashes instead, which must not pass for passwords:
- * whoever has read the file could log in with them, and nobody else.
+ * A hustdb htpasswd file: lines {@code user:password} in plain text. Apache and others write hashes
+ * instead, which must be rejected: taken as passwords, they would admit anyone who has read the
+ * file, and lock out the real users.
  */
 final class HtpasswdFile implements AutoCloseable {
   private static final int LINE_BYTES_MAX = 1 << 16;
@@ -24,7 +24,7 @@ final class HtpasswdFile implements AutoCloseable {
           new Hash("Apache's MD5", "\\$apr1\\$.{9,}"),
           new Hash("bcrypt", "\\$2[abxy]?\\$[0-9]{2}\\$.{53}"),
           new Hash("crypt", "\\$(1|5|6|7|g?y|sha1|argon2[a-z]*)\\$.{9,}"),
-          // The oldest: 12 bits of salt and 64 of hash, so the last character has two zero bits.
+          // DES crypt: 12 bits of salt, 64 of hash, so the last character has two zero bits.
           new Hash("crypt", "(?=.*[A-Z])(?=.*[a-z])[./0-9A-Za-z]{12}[.26AEIMQUYcgkosw]"),
           new Hash("an LDAP scheme", "\\{[A-Z0-9.-]{2,}}.{4,}"),
           new Hash("htdigest", "[^:]*:[0-9a-f]{32}"));
@@ -32,7 +32,7 @@ final class HtpasswdFile implements AutoCloseable {
   private final Path file;
   private final TextLines lines;
 
-  /** Of those that were read, by name. */
+  /** The passwords read so far, by user name. */
   private final Map<String, String> passwords = new HashMap<>();
 
   private HtpasswdFile(Path file, TextLines lines) {
@@ -40,7 +40,7 @@ final class HtpasswdFile implements AutoCloseable {
     this.lines = lines;
   }
 
-  /** What stands in place of a password. */
+  /** A password hash format. */
   private record Hash(String name, Pattern form) {
     Hash(String name, String form) {
       this(name, Pattern.compile(form));
@@ -50,15 +50,14 @@ final class HtpasswdFile implements AutoCloseable {
   /** A user and the password in plain text. */
   record Entry(String name, String password) {}
 
-  /** The users in {@code file}. */
   static HtpasswdFile open(Path file) {
     return new HtpasswdFile(file, TextLines.of(file, LINE_BYTES_MAX));
   }
 
   /**
-   * The next user; none at the end.
+   * The next user; empty at the end of the file.
    *
-   * @throws CommandFailedException when a line has none, or a hash
+   * @throws CommandFailedException if a line is malformed or has a password hash
    */
   Optional<Entry> next() {
     Optional<String> line = lines.next();
@@ -103,7 +102,7 @@ final class HtpasswdFile implements AutoCloseable {
     return new Entry(name, password);
   }
 
-  /** The user that was read last could not be stored, and why. */
+  /** Adds the current line number to the failure to store that line's user. */
   CommandFailedException stopped(CommandFailedException why) {
     return new CommandFailedException(
         why.exitCode(),

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 
-/** Follows a check or snapshot, which a node runs as a job, to its end. */
+/** The options and polling loop of a job: a check or snapshot that runs in the background. */
 final class JobOptions {
   private static final long TIMEOUT_SECONDS_MAX = 86_400;
   private static final int NAMED_MAX = 3;
@@ -52,7 +52,7 @@ final class JobOptions {
     }
   }
 
-  /** Empty if {@code body} is the result. */
+  /** The replicas that the job still waits for; empty if {@code body} is the final result. */
   private static Optional<List<JSONObject>> pending(String body) {
     return Optional.of(body)
         .filter(JSON::isValidObject)

@@ -24,7 +24,6 @@ final class LeaderCommand extends CommandGroup {
 
   private final StandardStreams streams;
 
-  /** Shows progress if {@code streams} end at a terminal. */
   LeaderCommand(StandardStreams streams) {
     this.streams = streams;
   }

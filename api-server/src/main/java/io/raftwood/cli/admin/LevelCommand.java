@@ -109,7 +109,7 @@ final class LevelCommand implements Callable<Integer> {
     }
   }
 
-  /** What {@code admin status} adds while the level could be higher: who holds it back, or how. */
+  /** Lines for {@code admin status}: what blocks the next level, or the migration progress. */
   static List<String> remarks(String status, AdminClient calls) {
     JSONObject known = JSON.parseObject(status);
     int level = known.getIntValue("featureLevel");
@@ -134,7 +134,7 @@ final class LevelCommand implements Callable<Integer> {
     return remarks;
   }
 
-  /** After a raise the records that were there before are put where the new level wants them. */
+  /** The progress of the migration of existing records that follows a raise. */
   private static List<String> moves(JSONObject status) {
     JSONObject moves = status.getJSONObject("moves");
     return moves == null

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What separates a cluster's members from a declared list of nodes.
+ * The difference between a cluster's members and a declared list of nodes.
  *
  * @param missing to be added
  * @param surplus the names of those to be removed; all are drained, or have never started

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Asks every node of a cluster, or one, for what only that node can say. For one thread. */
+/** A request to every node, or to one, for node-local state. Not thread-safe. */
 final class NodeFanOut {
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
@@ -29,7 +29,7 @@ final class NodeFanOut {
   private boolean everybody;
   private boolean unknownPath;
 
-  /** Asks as {@code options} say; their endpoints only tell which nodes there are. */
+  /** The endpoints in {@code options} serve only to discover the nodes. */
   NodeFanOut(AdminOptions options) {
     this.options = options;
     this.identity = options.identity();
@@ -37,7 +37,7 @@ final class NodeFanOut {
   }
 
   /**
-   * The answers by node, in the cluster's order. Who gives none is named on {@code err}.
+   * The responses by node, in the cluster map's order. Failures are printed to {@code err}.
    *
    * @param only the one node to ask; empty = all
    * @throws CommandFailedException when there is no such node, or all refuse
@@ -88,12 +88,12 @@ final class NodeFanOut {
     return unknownPath;
   }
 
-  /** 0 when everybody answered. */
+  /** 0 if every queried node responded successfully. */
   int exitCode() {
     return complete ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 
-  /** Whether the answers are those of all nodes of the cluster. */
+  /** Whether the responses are those of all nodes of the cluster. */
   boolean areAll() {
     return everybody;
   }

@@ -41,7 +41,6 @@ final class NodesCommand extends CommandGroup {
 
   private final StandardStreams streams;
 
-  /** Shows progress if {@code streams} end at a terminal. */
   NodesCommand(StandardStreams streams) {
     this.streams = streams;
   }

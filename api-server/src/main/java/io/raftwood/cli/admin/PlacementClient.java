@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Asks for changes of nodes and placement, prints what is wished, and follows them. */
+/** The client for membership and placement changes: requests, prints and awaits them. */
 final class PlacementClient {
   private static final byte[] NO_BODY = new byte[0];
   private static final Duration POLL = Duration.ofMillis(500);
@@ -30,10 +30,9 @@ final class PlacementClient {
   private final AdminOptions options;
   private final AdminClient calls;
 
-  /** Of all snapshots that were being copied at the last poll. */
+  /** The bytes copied by all snapshot transfers in flight at the last poll. */
   private long copiedBytes;
 
-  /** Asks whom {@code options} name, for the command of {@code spec}. */
   PlacementClient(StandardStreams streams, CommandSpec spec, AdminOptions options) {
     this.streams = streams;
     this.spec = spec;
@@ -46,12 +45,12 @@ final class PlacementClient {
     return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** Asks for a change and prints it; the exit code. */
+  /** Requests a change, prints it and optionally waits for it; returns the exit code. */
   int change(String path, byte[] body, WaitOptions wait) {
     return change(path, body, wait, this::unsettled);
   }
 
-  /** The same; {@code open} says what is still to be done, nothing when all is. */
+  /** Requests a change that is complete once {@code open} returns no pending work. */
   int change(String path, byte[] body, WaitOptions wait, Supplier<List<String>> open) {
     String response = calls.ask("POST", path, body);
     if (options.json()) {
@@ -77,7 +76,7 @@ final class PlacementClient {
     }
   }
 
-  /** Polls until nothing is open, twice in a row: reports are up to half a second old. */
+  /** Polls until nothing is pending twice in a row: reports are up to half a second old. */
   private void follow(WaitOptions wait, Supplier<List<String>> open) {
     Duration limit = wait.limit();
     long deadline = System.nanoTime() + limit.toNanos();
@@ -120,7 +119,7 @@ final class PlacementClient {
     spec.commandLine().getErr().flush();
   }
 
-  /** Leaders change while this is asked: a node that cannot answer now is asked again. */
+  /** Counts a failed poll as pending work, since leaders change during the wait. */
   private static List<String> openNow(Supplier<List<String>> open) {
     try {
       return open.get();
@@ -129,7 +128,7 @@ final class PlacementClient {
     }
   }
 
-  /** The groups that are not as wanted. */
+  /** The groups whose actual placement differs from the desired one. */
   List<String> unsettled() {
     List<String> open = new ArrayList<>();
     long copied = 0;
@@ -153,7 +152,7 @@ final class PlacementClient {
     return open;
   }
 
-  /** The groups that their first voter does not lead. */
+  /** The groups that are unsettled or not led by their preferred leader. */
   List<String> notLedByTheirFirst() {
     List<String> open = unsettled();
     for (JSONObject group : list("/admin/groups")) {
@@ -165,7 +164,7 @@ final class PlacementClient {
     return open;
   }
 
-  /** {@code group}, while {@code node} does not lead it. */
+  /** The pending work until {@code node} leads {@code group}. */
   List<String> notLedBy(String group, String node) {
     return list("/admin/groups?" + parameter("group", group)).stream()
         .filter(found -> !node.equals(found.getString("leader")))
@@ -173,7 +172,7 @@ final class PlacementClient {
         .toList();
   }
 
-  /** {@code name}, while the cluster lists it. */
+  /** The pending work until the node {@code name} has left the cluster map. */
   List<String> listed(String name) {
     return list("/admin/nodes").stream()
         .map(node -> node.getString("name"))
@@ -191,7 +190,7 @@ final class PlacementClient {
     }
   }
 
-  /** Prints the answer of {@code path} as it is, if JSON is wanted; whether it did. */
+  /** Prints the raw response if JSON output was requested; returns whether it did. */
   boolean printedAsIs(String method, String path) {
     if (options.json()) {
       out().println(calls.ask(method, path, NO_BODY).strip());
@@ -200,12 +199,11 @@ final class PlacementClient {
     return options.json();
   }
 
-  /** The body that {@code path} answers. */
+  /** The response body of a GET of {@code path}. */
   String text(String path) {
     return calls.ask("GET", path, NO_BODY);
   }
 
-  /** Prints {@code table}. */
   void print(TextTable table) {
     out().print(table);
     out().flush();

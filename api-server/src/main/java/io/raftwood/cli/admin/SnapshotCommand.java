@@ -36,7 +36,6 @@ final class SnapshotCommand implements Callable<Integer> {
   @Mixin private AdminOptions options = new AdminOptions();
   @Mixin private JobOptions job = new JobOptions();
 
-  /** Asks as {@code streams} allow. */
   SnapshotCommand(StandardStreams streams) {
     this.streams = streams;
   }

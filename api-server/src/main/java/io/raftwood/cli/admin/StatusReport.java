@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What {@code GET /admin/status} says, as far as it is shown. Unknown fields are ignored and
+ * The displayed part of the response of {@code GET /admin/status}. Unknown fields are ignored and
  * missing ones become empty, so that the command line works with nodes of other versions.
  *
  * @param clusterId empty when the node has not joined yet
  * @param epoch of the cluster map
  * @param nodes in the map's order
- * @param replicas one for each replica that the asked node knows of
- * @param alarms what the asked node has found that somebody must see to, a line each
+ * @param replicas one for each replica that the queried node knows of
+ * @param alarms the queried node's active alarms, one line each
  */
 public record StatusReport(
     String clusterId, long epoch, List<Node> nodes, List<Replica> replicas, List<String> alarms) {
@@ -42,8 +42,8 @@ public record StatusReport(
    * @param index counts its incarnations
    * @param standing active, draining or leaving
    * @param version of its program
-   * @param disk what its data directory's file system has free, of how much
-   * @param state whether it is up; if not, how old all is that is known of it
+   * @param disk the free and total space of its data directory's file system
+   * @param state whether it is up; if not, the age of its last report
    */
   public record Node(
       String name,
@@ -60,10 +60,10 @@ public record StatusReport(
    *
    * @param freeBytes free
    * @param totalBytes its size, 0 if unknown
-   * @param space what the node makes of it: ample, short, full, exhausted; a hyphen if unknown
+   * @param space the node's rating: ample, short, full, exhausted; a hyphen if unknown
    */
   record Disk(long freeBytes, long totalBytes, String space) {
-    /** {@code 12.5 GiB (31%)}, and that there is little room; a hyphen if unknown. */
+    /** {@code 12.5 GiB (31%)}, plus the rating unless it is ample; a hyphen if unknown. */
     @Override
     public String toString() {
       if (totalBytes <= 0) {
@@ -87,8 +87,8 @@ public record StatusReport(
    * @param appliedIndex its applied index
    * @param revision its group's revision there
    * @param snapshotIndex the log index of its newest snapshot, 0 if none
-   * @param age how long ago all this was so
-   * @param copy how far it has copied its leader's snapshot
+   * @param age the age of this report
+   * @param copy the progress of a snapshot transfer from the leader
    */
   record Replica(
       String node,
@@ -130,7 +130,7 @@ public record StatusReport(
   /**
    * A line for each node.
    *
-   * @param certificates when they end, by the nodes' names; without any there is no such column
+   * @param certificates expiry dates by node name; if empty, the column is omitted
    */
   TextTable nodeTable(Map<String, String> certificates) {
     List<String> titles =
@@ -224,7 +224,7 @@ public record StatusReport(
     return String.format(Locale.ROOT, "%.1f %s", size, UNITS.get(unit));
   }
 
-  /** What the node called {@code name} does: {@code leader of data-0, meta}, or its other roles. */
+  /** A summary of a node's roles: {@code leader of data-0, meta}, or else its other roles. */
   public String roleOf(String name) {
     List<Replica> own = replicas.stream().filter(replica -> replica.node().equals(name)).toList();
     String led =
@@ -241,7 +241,7 @@ public record StatusReport(
     return others.isEmpty() ? "-" : others;
   }
 
-  /** How far {@code replica} is behind the highest commit index that a replica of its group has. */
+  /** The replication lag of {@code replica} behind the highest commit index in its group. */
   long lag(Replica replica) {
     long highest =
         replicas.stream()
@@ -267,7 +267,7 @@ public record StatusReport(
         state(node));
   }
 
-  /** Nodes of older versions do not say it, but how old their knowledge is. */
+  /** Older nodes report no state, so it is derived from the age of the report. */
   private static String state(JSONObject node) {
     boolean current = ClusterView.isCurrent(node);
     String state = node.containsKey("ageMillis") ? current ? "up" : DOWN : "-";

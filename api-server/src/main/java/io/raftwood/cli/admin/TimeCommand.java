@@ -41,7 +41,6 @@ final class TimeCommand implements Callable<Integer> {
 
   @Mixin private AdminOptions options = new AdminOptions();
 
-  /** Reads the confirmation from {@code streams}. */
   TimeCommand(StandardStreams streams) {
     this.streams = streams;
   }

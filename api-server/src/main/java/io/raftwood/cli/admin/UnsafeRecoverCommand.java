@@ -143,7 +143,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
     out.flush();
   }
 
-  /** What a replica holds in memory after a fault can no longer be trusted. */
+  /** Halts the process: a replica's in-memory state cannot be trusted after a fault. */
   private void fault(String what) {
     spec.commandLine().getErr().println("raftwood: FAULT, the recovery ends: " + what);
     spec.commandLine().getErr().flush();

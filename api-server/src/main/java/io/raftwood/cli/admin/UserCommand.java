@@ -53,7 +53,6 @@ public final class UserCommand extends CommandGroup {
     this.streams = streams;
   }
 
-  /** What a new user may do. */
   static final class RoleOptions {
     @Option(
         names = "--role",
@@ -63,7 +62,6 @@ public final class UserCommand extends CommandGroup {
     private Optional<String> roles = Optional.empty();
   }
 
-  /** Where a new password comes from. */
   static final class NewPasswordOptions {
     @Option(
         names = "--new-password-file",
@@ -152,7 +150,7 @@ public final class UserCommand extends CommandGroup {
           throw users.stopped(e);
         }
         if (roles.contains("admin")) {
-          // The first one lets the others in. Whoever has a certificate needs nobody.
+          // The first admin authorizes the later requests, unless a user was given.
           calls.asIfUnnamed(CredentialOptions.header(name, password));
         }
         out().println("added " + name + ": " + roles);
@@ -183,7 +181,6 @@ public final class UserCommand extends CommandGroup {
     return name;
   }
 
-  /** Whether a user can be called so. */
   static boolean isName(String name) {
     return name.matches("[A-Za-z0-9_.@-]{1,64}");
   }

@@ -3,7 +3,7 @@ package io.raftwood.cli.admin;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** Whether a change is followed to its end. */
+/** The options that make a command wait until its change is complete. */
 final class WaitOptions {
   private static final int DEFAULT_SECONDS = 600;
 
@@ -19,17 +19,15 @@ final class WaitOptions {
           "How long to wait (default: 600, counted anew while a copy or growth advances).")
   private Integer seconds;
 
-  /** Whether to wait at all. */
   boolean wanted() {
     return wait;
   }
 
-  /** How long to wait. */
   Duration limit() {
     return Duration.ofSeconds(seconds == null ? DEFAULT_SECONDS : seconds);
   }
 
-  /** Whether the limit is counted anew after progress: no default fits a group of any size. */
+  /** Whether progress restarts the timeout: no fixed default suits groups of every size. */
   boolean extendsWithProgress() {
     return seconds == null;
   }

@@ -1,2 +1,2 @@
-/** {@code raftwood admin} and {@code raftwood user}: what operators ask of a running cluster. */
+/** The operator's commands: {@code raftwood admin} and {@code raftwood user}. */
 package io.raftwood.cli.admin;

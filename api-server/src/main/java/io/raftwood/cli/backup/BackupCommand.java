@@ -46,7 +46,7 @@ public final class BackupCommand extends CommandGroup {
     this.streams = streams;
   }
 
-  /** The command with all below it, to be added to a program. */
+  /** The command with its subcommands. */
   public static CommandLine line(StandardStreams streams) {
     return new CommandLine(new BackupCommand(streams));
   }

@@ -8,35 +8,31 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The form of a backup file, byte by byte in {@code docs/internals/formats}: header, parts,
- * manifest, trailer. Every byte is covered: the header by what it must be, the parts by the
- * manifest, the manifest by the trailer, the trailer by what it must be.
+ * The backup file format, specified in {@code docs/internals/formats}: header, parts, manifest,
+ * trailer. Every byte is verified: the parts by checksums in the manifest, the manifest by one in
+ * the trailer, and the header and the trailer against their expected content.
  */
 final class BackupFile {
   /** The format that is written, and the only one that is read. */
   static final int FORMAT = 1;
 
-  /** How a file begins. */
   static final Bytes HEADER = Bytes.utf8("raftwood-backup 1\n");
 
-  /** How a file ends. */
   static final Bytes FOOTER = Bytes.utf8("raftwood-backup-end\n");
 
-  /** Length of a SHA-256. */
   static final int SHA256_BYTES = 32;
 
   /** Length of the trailer: u32 length of the manifest, its SHA-256, footer. */
   static final int TRAILER_BYTES = 4 + SHA256_BYTES + FOOTER.length();
 
-  /** Longest manifest: no cluster has so many groups. */
+  /** The size limit of a manifest, far above what any cluster's groups need. */
   static final int MANIFEST_BYTES_MAX = 64 << 20;
 
-  /** Longest page: one item of the largest size, and what is around it. */
+  /** The size limit of a page: one item of the maximum size, plus framing. */
   static final int PAGE_BYTES_MAX = 40 << 20;
 
   private BackupFile() {}
 
-  /** A SHA-256 that has seen nothing. */
   static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
@@ -45,7 +41,7 @@ final class BackupFile {
     }
   }
 
-  /** The file cannot be used. */
+  /** The failure for a corrupt or truncated file. */
   static CommandFailedException damaged(Path file, String why) {
     return new CommandFailedException(
         ExitCode.FAILED, file + " is not a complete backup: " + why + "; nothing was changed");

@@ -19,8 +19,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * Reads a backup file. Methods throw {@link io.raftwood.cli.command.CommandFailedException} when it
- * is not whole, whatever is wrong with it. For one thread.
+ * Reads a backup file. Methods throw {@link io.raftwood.cli.command.CommandFailedException} if the
+ * file is corrupt or truncated. Not thread-safe.
  */
 final class BackupReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
@@ -29,26 +29,24 @@ final class BackupReader implements AutoCloseable {
   private final FileChannel in;
   private final long size;
 
-  /** Opens {@code file}. */
   BackupReader(Path file) throws IOException {
     this.file = file;
     in = FileChannel.open(file, StandardOpenOption.READ);
     size = in.size();
   }
 
-  /** Takes the pages of a part. */
+  /** A consumer of the pages of a part. */
   @FunctionalInterface
   interface PageSink {
-    /** Takes a page as it is in the file, with the number of its items. */
+    /** Receives a page as it is stored in the file, with its item count. */
     void page(Bytes payload, int items) throws IOException;
   }
 
-  /** Length of the file. */
   long size() {
     return size;
   }
 
-  /** The manifest, whose checksum is right and whose parts fill the file. */
+  /** Reads the manifest, and verifies its checksum and that its parts fill the file exactly. */
   Manifest manifest() throws IOException {
     if (size < BackupFile.HEADER.length() + BackupFile.TRAILER_BYTES) {
       throw BackupFile.damaged(file, "it has only " + size + " bytes");
@@ -94,9 +92,7 @@ final class BackupReader implements AutoCloseable {
     }
   }
 
-  /**
-   * Hands the pages of {@code part} to {@code sink}, and compares checksum and counts at the end.
-   */
+  /** Passes the pages of {@code part} to {@code sink}, then verifies checksum and counts. */
   void read(Manifest.Part part, PageSink sink) throws IOException {
     MessageDigest digest = BackupFile.sha256();
     in.position(part.offset());
@@ -149,7 +145,7 @@ final class BackupReader implements AutoCloseable {
     in.close();
   }
 
-  /** The next bytes of a stream, not more. */
+  /** A stream limited to the next {@code length} bytes of another. */
   private static final class BoundedInput extends InputStream {
     private final InputStream from;
     private long left;

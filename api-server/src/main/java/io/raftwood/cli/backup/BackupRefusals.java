@@ -6,7 +6,7 @@ import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
-/** What is said when a node refuses a part of a backup, export, restore or import. */
+/** The error messages for rejected backup, export, restore and import requests. */
 public final class BackupRefusals implements ApiRefusals {
   /** The {@code Error} of a view that was closed. */
   static final String NO_SUCH_VIEW = "no-such-view";

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** {@code raftwood backup restore}. For one thread. */
+/** {@code raftwood backup restore}. Not thread-safe. */
 final class BackupRestore {
   private static final int ID_BYTES = 16;
   private static final Duration HARMLESS_LEAD = Duration.ofMinutes(1);
@@ -38,7 +38,7 @@ final class BackupRestore {
     this.out = out;
   }
 
-  /** Reads every byte of a backup; its manifest. */
+  /** Verifies every byte of a backup and returns its manifest. */
   static Manifest verify(BackupReader reader, TransferProgress pace) throws IOException {
     Manifest manifest = reader.manifest();
     pace.expect(reader.size());
@@ -49,9 +49,9 @@ final class BackupRestore {
   }
 
   /**
-   * Puts a backup that is verified into the cluster; the exit code.
+   * Restores a verified backup and returns the exit code.
    *
-   * @param dropLead whether to leave behind how far its time was ahead of the wall clock
+   * @param dropLead whether to subtract the lead of its replicated time over the wall clock
    */
   int run(BackupReader reader, Manifest manifest, boolean dropLead) throws IOException {
     TimeShift shift = dropLead ? TimeShift.of(manifest, Instant.now()) : TimeShift.NONE;
@@ -89,7 +89,7 @@ final class BackupRestore {
     }
   }
 
-  /** An older command does not notice that a group splits while it saves. */
+  /** Rejects a backup with missing slots: older versions do not notice a split while saving. */
   static void requireAllSlots(Manifest manifest) {
     if (manifest.missingSlots() > 0) {
       throw new CommandFailedException(
@@ -100,7 +100,7 @@ final class BackupRestore {
     }
   }
 
-  /** The same for the same backup, cluster and times, so that an interrupted restore can go on. */
+  /** A deterministic restore ID, so that an interrupted restore can resume. */
   private static String id(Manifest manifest, ClusterSummary cluster, boolean dropLead) {
     MessageDigest digest = BackupFile.sha256();
     digest.update(manifest.encode().unsafeArray());

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 
-/** {@code raftwood backup save}. For one thread. */
+/** {@code raftwood backup save}. Not thread-safe. */
 final class BackupSave {
   private static final double MIB = 1 << 20;
 
@@ -32,7 +32,7 @@ final class BackupSave {
     this.out = out;
   }
 
-  /** Writes {@code file}; the exit code. */
+  /** Writes {@code file} and returns the exit code. */
   int run(Path file) throws IOException {
     if (Files.exists(file)) {
       throw new CommandFailedException(
@@ -75,7 +75,7 @@ final class BackupSave {
     return facts;
   }
 
-  /** About how many items there will be; a group that cannot be asked now counts as empty. */
+  /** Estimates the item count; a group that is unreachable now counts as empty. */
   private long items(ClusterSummary cluster) {
     long items = 0;
     for (ClusterSummary.Group group : cluster.groups()) {
@@ -86,7 +86,7 @@ final class BackupSave {
       try (GroupReader reader = GroupReader.open(session, endpoint, group.name())) {
         items += reader.view().getLongValue("items");
       } catch (CommandFailedException e) {
-        // It is asked again, at other nodes too, when it is read.
+        // Only the estimate suffers: reading the group retries, on other nodes too.
       }
     }
     return items;

@@ -16,8 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Writes a backup file. It has another name until it is whole and on disk, so what has its own name
- * is whole. For one thread.
+ * Writes a backup file under a temporary name, and renames it once it is complete and synced. Not
+ * thread-safe.
  */
 final class BackupWriter implements AutoCloseable {
   private final Path file;
@@ -43,7 +43,7 @@ final class BackupWriter implements AutoCloseable {
     beginPart();
   }
 
-  /** Begins a part at the end of the last one; what was written since that is thrown away. */
+  /** Begins a part after the last finished one, discarding anything written since. */
   void beginPart() throws IOException {
     partOffset =
         parts.isEmpty()
@@ -56,12 +56,12 @@ final class BackupWriter implements AutoCloseable {
     items = 0;
   }
 
-  /** Number of parts that are whole. */
+  /** The number of finished parts. */
   int parts() {
     return parts.size();
   }
 
-  /** Forgets the parts behind the first {@code count}, and begins there. */
+  /** Discards all but the first {@code count} parts, and begins a new one. */
   void rewind(int count) throws IOException {
     parts.subList(count, parts.size()).clear();
     beginPart();
@@ -77,7 +77,7 @@ final class BackupWriter implements AutoCloseable {
     items += itemCount;
   }
 
-  /** The part is whole. */
+  /** Finishes the current part and begins the next. */
   void endPart(String group, int family) throws IOException {
     long length = out.position() - partOffset;
     String sha256 = HexFormat.of().formatHex(digest.digest());
@@ -85,7 +85,7 @@ final class BackupWriter implements AutoCloseable {
     beginPart();
   }
 
-  /** All parts are there; gives the file its name. */
+  /** Writes the manifest and trailer, syncs the file and gives it its final name. */
   Manifest finish(JSONObject facts) throws IOException {
     Manifest manifest = Manifest.of(facts, parts);
     Bytes text = manifest.encode();
@@ -110,7 +110,7 @@ final class BackupWriter implements AutoCloseable {
     }
   }
 
-  /** Throws away what is not whole. */
+  /** Deletes the temporary file of an unfinished backup. */
   @Override
   public void close() throws IOException {
     out.close();

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads each slot of a cluster once, and all groups at one moment. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * A point-in-time reader of a whole cluster, which reads each slot once. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
  */
 public final class ClusterReader {
   private static final int LOSSES_MAX = 2;
@@ -24,7 +24,7 @@ public final class ClusterReader {
   private final CommandSession session;
   private final ClusterSummary cluster;
 
-  /** Without it, a view is opened when its group is read. */
+  /** The point-in-time views; if empty, each group's view is opened when the group is read. */
   private final Optional<OpenBackup> backup;
 
   private ClusterReader(
@@ -46,7 +46,7 @@ public final class ClusterReader {
     void run(String node, GroupReader reader) throws IOException;
   }
 
-  /** A view has other slots than the cluster map said. */
+  /** Thrown when a view's slots differ from those in the cluster map. */
   private static final class SplitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -105,7 +105,7 @@ public final class ClusterReader {
     task.run(new ClusterReader(session, cluster, Optional.empty()));
   }
 
-  /** An older node names no slots, and cannot split. */
+  /** An older node reports no slots, but cannot split either. */
   private static void requireSlots(ClusterSummary.Group group, JSONObject view) {
     if (view.containsKey("endSlot") && !ClusterSummary.slotsOf(view).equals(group.slots())) {
       throw new SplitException(group.name());

@@ -22,18 +22,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a cluster says of itself in {@code /admin/status}.
+ * A summary of a cluster's {@code /admin/status}.
  *
  * @param id of the cluster
  * @param map the cluster map as it is shown
  * @param groups those with slots, by their first one
- * @param addresses HTTP addresses by the nodes' names
+ * @param addresses HTTP addresses by node name
  */
 public record ClusterSummary(
     String id, JSONObject map, List<Group> groups, Map<String, String> addresses) {
   private static final String STATUS = "raftwood admin status";
 
-  /** How often to ask again for a group whose nodes are up: a new one is not reported at once. */
+  /** Retries for a group whose nodes are all up: a new group is not reported at once. */
   private static final int RETRIES = 10;
 
   private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
@@ -47,7 +47,8 @@ public record ClusterSummary(
    * @param slots by the cluster map
    * @param voting names of the nodes that report a voter of it, the leader last. During a move
    *     these are not the voters of the map
-   * @param hosts names of the nodes to read it from, the best first: those, then the map's others
+   * @param hosts names of the nodes to read it from, best first: {@code voting}, then the map's
+   *     other voters
    */
   public record Group(String name, SlotRange slots, List<String> voting, List<String> hosts) {
     public Group {
@@ -57,9 +58,9 @@ public record ClusterSummary(
   }
 
   /**
-   * Asks the cluster.
+   * Fetches the status.
    *
-   * @throws CommandFailedException when it does not answer, is not formed yet, or has lost the
+   * @throws CommandFailedException when it does not respond, is not formed yet, or has lost the
    *     majority of a group
    */
   public static ClusterSummary ask(CommandSession session) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A view of one group, open on one node. Methods throw {@link CommandFailedException}. For one
- * thread.
+ * A view of one group, open on one node. Methods throw {@link CommandFailedException}. Not
+ * thread-safe.
  */
 public final class GroupReader implements AutoCloseable {
-  /** Bytes of a page: little for a node, and a restore's unit of work. */
+  /** The page size: cheap for a node to serve, and a restore's unit of work. */
   private static final int PAGE_BYTES = 256 * 1024;
 
-  /** A request that is a POST must have a body, and these need none. */
+  /** A placeholder body, since a request without a body would be sent as a GET. */
   static final Bytes NOTHING = Bytes.of('\n');
 
   private final CommandSession session;
@@ -29,7 +29,7 @@ public final class GroupReader implements AutoCloseable {
   private final Target target;
   private final JSONObject view;
 
-  /** Of a {@code view} that the node at {@code endpoint} has opened. */
+  /** Wraps a {@code view} that the node at {@code endpoint} has already opened. */
   GroupReader(CommandSession session, String endpoint, JSONObject view) {
     this.session = session;
     this.endpoint = endpoint;
@@ -41,7 +41,7 @@ public final class GroupReader implements AutoCloseable {
     return new Target("group " + group, "raftwood admin status", "raftwood admin status");
   }
 
-  /** Opens a view of {@code group} on the node at {@code endpoint}, if that answers at all. */
+  /** Opens a view of {@code group} on the node at {@code endpoint}, if that responds at all. */
   static GroupReader open(CommandSession session, String endpoint, String group) {
     session.requireAlive(endpoint);
     ApiRequest begin = ApiRequest.read("/admin/backup/begin", target(group)).with("group", group);
@@ -49,17 +49,17 @@ public final class GroupReader implements AutoCloseable {
     return new GroupReader(session, endpoint, JSON.parseObject(body.toUtf8()));
   }
 
-  /** What the node says of the view: its group, position, slots and slot rule. */
+  /** The view's metadata: its group, position, slots and slot rule. */
   public JSONObject view() {
     return view;
   }
 
-  /** Hands all items of {@code family} behind {@code after} to {@code sink}, page by page. */
+  /** Passes all items of {@code family} after {@code after} to {@code sink}, page by page. */
   public void read(int family, Bytes after, Consumer<ArchivePage> sink) {
     read(ApiRequest.read("/admin/backup/page", target), family, after, sink);
   }
 
-  /** The same from the beginning, in the cheapest order; an older node takes that of slots. */
+  /** Reads all items in storage order, which is cheapest; an older node uses slot order. */
   void readAsStored(int family, Consumer<ArchivePage> sink) {
     ApiRequest page = ApiRequest.read("/admin/backup/page", target).with("order", "stored");
     read(page, family, Bytes.EMPTY, sink);
@@ -88,7 +88,7 @@ public final class GroupReader implements AutoCloseable {
     }
   }
 
-  /** Gives the view back, if the node answers: it closes what nobody reads by itself. */
+  /** Releases the view. If that fails, the node closes it after an idle timeout. */
   @Override
   public void close() {
     ApiRequest end = ApiRequest.read("/admin/backup/end", target);

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the tables that a restore could not take whole because the backup has them in several
- * kinds. A table's kind holds within a group only. For one thread.
+ * Finds the tables that a restore could not import completely because the backup has them in
+ * several kinds. A table's kind is enforced only within a group. Not thread-safe.
  */
 final class KindConflicts {
   private static final int TABLES_MAX = 100_000;
@@ -27,7 +27,7 @@ final class KindConflicts {
 
   private final Map<Bytes, Map<RecordKind, Long>> suspects = new TreeMap<>();
 
-  /** Takes a page of records of which some were refused. */
+  /** Notes the tables in a page of which some records were rejected. */
   void suspect(Bytes page) {
     if (suspects.size() < TABLES_MAX) {
       inTables(page)

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a backup says of itself.
+ * A backup's manifest.
  *
- * @param json all of it
- * @param parts where its items are, in the file's order
+ * @param json the whole document
+ * @param parts the locations of the items, in file order
  */
 record Manifest(JSONObject json, List<Part> parts) {
   /** The families in a backup, in the order in which they are restored. */
@@ -64,14 +64,14 @@ record Manifest(JSONObject json, List<Part> parts) {
       return family == FAMILIES.get(0);
     }
 
-    /** For people. */
+    /** The part's content, for messages. */
     String content() {
       return hasRecords() ? "records" : "trees";
     }
   }
 
   /**
-   * Of a backup that was just made.
+   * Creates the manifest of a new backup.
    *
    * @param facts everything but format and parts
    */
@@ -88,7 +88,7 @@ record Manifest(JSONObject json, List<Part> parts) {
   /**
    * Reads a manifest.
    *
-   * @throws JSONException when it is none
+   * @throws JSONException if it is malformed
    */
   static Manifest parse(Bytes text) {
     JSONObject json = JSON.parseObject(text.toUtf8());
@@ -102,18 +102,17 @@ record Manifest(JSONObject json, List<Part> parts) {
     return new Manifest(json, parts);
   }
 
-  /** Its text. */
   Bytes encode() {
     return Bytes.wrap(JSON.toJSONBytes(json, JSONWriter.Feature.PrettyFormat))
         .concat(Bytes.utf8("\n"));
   }
 
-  /** The views that it was read from, group by group. */
+  /** The views that the backup was read from, one per group. */
   List<JSONObject> views() {
     return json.getJSONArray("groups").toList(JSONObject.class);
   }
 
-  /** Whether its cluster placed names by their hash tags. */
+  /** Whether the saved cluster had hash tags on. */
   boolean hashTags() {
     return views().stream().anyMatch(view -> view.getBooleanValue("hashTags"));
   }
@@ -129,7 +128,7 @@ record Manifest(JSONObject json, List<Part> parts) {
         : 0;
   }
 
-  /** The largest number that the views have under {@code name}. */
+  /** The maximum of the field {@code name} over all views. */
   long highest(String name) {
     return views().stream().mapToLong(view -> view.getLongValue(name)).max().orElse(0);
   }

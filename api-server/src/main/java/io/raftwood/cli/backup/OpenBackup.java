@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A backup or export as the nodes know it: views of all groups at one moment, on every voter, so
- * that another one can go on where one fails. It renews them until it is closed. For one thread.
+ * The open views of a backup or export: all groups at one moment, on every voter, so that reading
+ * can fail over. The views are renewed until it is closed. Not thread-safe.
  *
- * <p>All nodes first hold writes back and tell their revisions. Then they open views, each at a
- * read index. A view that still has the revision that was told shows its group as it was between
- * the two steps. So the hold only makes success likely: nothing depends on its length, or on who
- * leads.
+ * <p>All nodes first hold writes back and report their revisions. Then they open views, each at a
+ * read index. A view that still has the reported revision shows its group as it was between the two
+ * steps. So the hold only makes success likely: correctness depends neither on its duration nor on
+ * which node leads.
  */
 final class OpenBackup implements AutoCloseable {
   /** The limit of the hold at each attempt. It is released as soon as the views are open. */
@@ -43,7 +43,7 @@ final class OpenBackup implements AutoCloseable {
   private final Set<String> endpoints;
   private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
 
-  /** By group, then by endpoint. */
+  /** The open views by group, then by endpoint. */
   private final Map<String, Map<String, JSONObject>> views = new HashMap<>();
 
   OpenBackup(CommandSession session, ClusterSummary cluster) {
@@ -72,7 +72,7 @@ final class OpenBackup implements AutoCloseable {
       if (missing().isEmpty()) {
         return true;
       }
-      // The writes that have waited come first.
+      // Lets the held writes drain before the next attempt.
       TransferProgress.pause(hold.toNanos());
     }
     throw new ViewsLostException(
@@ -85,7 +85,7 @@ final class OpenBackup implements AutoCloseable {
     return session.sendToEach(endpoints, RENEWAL, node -> request("renew"));
   }
 
-  /** No write waits for a backup that cannot succeed. Asked alone, a node says what is wrong. */
+  /** Fails with a node's own error before any write is held for a backup that cannot succeed. */
   private void requireAdmission(List<String> admitted) {
     cluster.groups().stream()
         .filter(group -> voters(group).noneMatch(admitted::contains))
@@ -123,7 +123,7 @@ final class OpenBackup implements AutoCloseable {
         .toList();
   }
 
-  /** What the nodes say of their views of {@code group}, by endpoint. */
+  /** The metadata of the views of {@code group}, by endpoint. */
   Map<String, JSONObject> viewsOf(String group) {
     return views.computeIfAbsent(group, none -> new HashMap<>());
   }

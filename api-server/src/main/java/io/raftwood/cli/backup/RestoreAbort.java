@@ -14,7 +14,7 @@ final class RestoreAbort {
 
   private RestoreAbort() {}
 
-  /** Ends the restores whose marks the groups carry; how many there were. */
+  /** Ends every restore that a group is marked with, and returns their number. */
   static int run(CommandSession session) {
     ClusterSummary cluster = ClusterSummary.ask(session);
     Set<String> ids = new TreeSet<>();
@@ -48,7 +48,7 @@ final class RestoreAbort {
     try {
       session.send(BackupRestore.request("end", id).withBody(GroupReader.NOTHING));
     } catch (CommandFailedException e) {
-      // The reply if any group lacks the mark; those that had it have removed it.
+      // Expected if any group lacks the mark; the groups that had it have removed it.
       if (!e.token().equals(BackupRefusals.NO_SUCH_RESTORE)) {
         throw e;
       }

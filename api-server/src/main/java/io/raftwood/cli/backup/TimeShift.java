@@ -22,7 +22,7 @@ record TimeShift(Map<String, Long> leads) {
   /** Moves nothing. */
   static final TimeShift NONE = new TimeShift(Map.of());
 
-  /** For the backup of {@code manifest}, which was not made after {@code now}, whatever it says. */
+  /** The shift for a backup. A creation time in the future is clamped to {@code now}. */
   static TimeShift of(Manifest manifest, Instant now) {
     Instant created = Instant.parse(manifest.json().getString("created"));
     long wall = Math.min(created.toEpochMilli(), now.toEpochMilli());
@@ -33,7 +33,7 @@ record TimeShift(Map<String, Long> leads) {
                     view -> view.getString("group"), view -> Math.max(0, clock(view) - wall))));
   }
 
-  /** The latest replicated time of the backup, once it is moved. */
+  /** The latest replicated time in the backup, after the shift. */
   long clockMillis(Manifest manifest) {
     return manifest.views().stream()
         .mapToLong(view -> clock(view) - lead(view.getString("group")))
@@ -81,7 +81,7 @@ record TimeShift(Map<String, Long> leads) {
         .encode();
   }
 
-  /** IDs stay, since clients have stored them. */
+  /** Shifts the times in a stream, but not its IDs, which clients have stored. */
   private static Bytes streamValue(ElementItem item, long lead) {
     StreamPart part = StreamPart.decode(item.element(), item.value());
     if (part instanceof StreamPart.Consumer consumer) {
@@ -97,7 +97,7 @@ record TimeShift(Map<String, Long> leads) {
     return item.value();
   }
 
-  /** 0 means never, so it stays, and no other time becomes it. */
+  /** Keeps 0, which means never, and shifts no other time to 0. */
   private static long earlier(long millis, long lead) {
     return millis == 0 ? 0 : Math.max(1, millis - lead);
   }

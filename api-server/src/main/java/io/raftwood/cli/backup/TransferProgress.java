@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** How fast a long command goes, and how far it is: as a {@link ProgressLine}. For one thread. */
+/** The rate limiter and progress display of a long transfer. Not thread-safe. */
 public final class TransferProgress {
   private static final double MIB = 1 << 20;
 
@@ -21,10 +21,10 @@ public final class TransferProgress {
   private long items;
 
   /**
-   * Of a command that begins now.
+   * Starts the clock.
    *
    * @param shown whether {@code err} is a terminal
-   * @param mibPerSecond at most so fast; 0 = as fast as it goes
+   * @param mibPerSecond the rate limit; 0 = unlimited
    */
   public TransferProgress(PrintWriter err, boolean shown, double mibPerSecond) {
     this(new ProgressLine(err, shown, false), mibPerSecond);
@@ -35,22 +35,20 @@ public final class TransferProgress {
     this.bytesPerSecond = mibPerSecond * MIB;
   }
 
-  /** There are so many bytes in all. */
   public void expect(long totalBytes) {
     total = OptionalLong.of(totalBytes);
   }
 
-  /** There are about so many items in all. */
+  /** Sets an estimate of the total item count. */
   public void expectItems(long about) {
     totalItems = OptionalLong.of(about);
   }
 
-  /** Whether anybody looks. */
   boolean isShown() {
     return line.isShown();
   }
 
-  /** So much more is done; waits if that was too fast. {@code what} is being done. */
+  /** Records progress in the phase {@code what}, and sleeps as the rate limit requires. */
   public void passed(String what, long moreBytes, long moreItems) {
     bytes += moreBytes;
     items += moreItems;
@@ -72,7 +70,7 @@ public final class TransferProgress {
     }
   }
 
-  /** What is shown after {@code seconds}. */
+  /** The progress line after {@code seconds}. */
   String text(String what, double seconds) {
     double rate = bytes / Math.max(seconds, 0.001);
     String text =
@@ -95,12 +93,10 @@ public final class TransferProgress {
     return ", " + 100 * done / all.getAsLong() + " %, " + left + " s left";
   }
 
-  /** Number of items so far. */
   public long items() {
     return items;
   }
 
-  /** Number of bytes so far. */
   public long bytes() {
     return bytes;
   }

@@ -1,6 +1,6 @@
 package io.raftwood.cli.backup;
 
-/** A group has no view left to read. New views of all groups may do better. */
+/** Thrown when a group has no view left to read. Reopening all groups' views may succeed. */
 final class ViewsLostException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,9 +1,8 @@
 /**
- * {@code raftwood backup}: backups of a whole cluster as one file, their check, and their return
- * into a new cluster.
+ * {@code raftwood backup}: saves, verifies and restores single-file backups of a whole cluster.
  *
- * <p>Belongs here: the file's format, the walk over groups and nodes, progress. Does not belong
- * here: what an item means ({@code backup} and its families), how a request finds its node ({@code
+ * <p>Belongs here: the file format, the iteration over groups and nodes, progress. Does not belong
+ * here: the meaning of an item ({@code backup} and its families), failover of requests ({@code
  * cli.client}).
  */
 package io.raftwood.cli.backup;

@@ -13,17 +13,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Sends a request to the nodes in turn until one gives a definite answer. A request goes to the
- * next node when there is no connection, no answer soon, or one that may be another at another node
- * or later. A write goes there with the same idempotency key, so it is carried out once; that the
- * first one to arrive wins holds for refusals too, so a definite answer is the only one. For one
- * thread.
+ * The HTTP client with failover: it tries the nodes in turn until one gives a definite response. It
+ * moves on after a connection failure, a slow response or a transient error. A write is retried
+ * with the same idempotency key, so it is applied once. The first attempt to arrive decides the
+ * outcome, even a rejection, so all definite responses agree. Not thread-safe.
  */
 final class ApiClient {
-  /** A node answers within ten seconds, by default, if it can. */
+  /** A node responds within ten seconds, by default, if it can. */
   private static final Duration ATTEMPT = Duration.ofSeconds(12);
 
-  /** With less time left an attempt would only make the outcome of a write unknown. */
+  /** With less time left, an attempt would only make the outcome of a write unknown. */
   private static final Duration ATTEMPT_MIN = Duration.ofMillis(500);
 
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -31,12 +30,12 @@ final class ApiClient {
   private static final String UNKNOWN = "outcome-unknown";
   private static final String DISK_FULL = "disk-full";
 
-  /** What a node says that another one, or the same one later, may answer otherwise. */
+  /** Transient errors, which a retry on this or another node may not get. */
   static final Set<String> PASSING = Set.of("no-quorum", "overloaded", "not-ready", UNKNOWN);
 
   private final NodeHttpClient http;
 
-  /** In the order in which they are asked: who stayed silent is the last. */
+  /** The endpoints in the order in which they are tried, unresponsive ones last. */
   private final List<String> endpoints;
 
   private final Duration limit;
@@ -44,12 +43,11 @@ final class ApiClient {
   private String respondedLast;
 
   /**
-   * Asks {@code endpoints}.
+   * Creates a client of {@code endpoints}.
    *
-   * @param limit for each request in all
-   * @param identity as whom
-   * @param refusals knows what the refusals mean
-   * @throws CommandFailedException (usage) when one is not as {@link NodeUrl} says
+   * @param limit the timeout of each request, including retries
+   * @param refusals turns rejections into exceptions
+   * @throws CommandFailedException (usage) if an endpoint is not a valid {@link NodeUrl}
    */
   ApiClient(List<String> endpoints, Duration limit, Identity identity, ApiRefusals refusals) {
     this.http = new NodeHttpClient(identity);
@@ -62,14 +60,14 @@ final class ApiClient {
   }
 
   /**
-   * The answer that is a success: status 200 without {@code Error}; or one that shows two copies
-   * that differ.
+   * Returns the successful response: status 200 without {@code Error}, or one that reports diverged
+   * copies.
    *
    * @throws CommandFailedException when there is none
    */
   ApiResponse send(ApiRequest request) {
     if (!request.mayBeAskedTwice() && endpoints.size() > 1) {
-      // It goes to one node at a time, so the first one has to be one that answers.
+      // This request goes to one node at a time, so first find one that responds.
       send(ApiRequest.read("/livez", request.target()));
     }
     Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
@@ -83,7 +81,7 @@ final class ApiClient {
     return tries.reply();
   }
 
-  /** As {@link #send} with one attempt, at the node that answered last. */
+  /** Like {@link #send}, but with a single attempt, on the node that responded last. */
   ApiResponse sendOnce(ApiRequest request) {
     Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
     tries.ask(respondedLast);
@@ -93,7 +91,7 @@ final class ApiClient {
     return tries.reply();
   }
 
-  /** What the nodes answer to a read, each for itself; who is slow or refuses is left out. */
+  /** Sends a read to all nodes and returns the successful responses that arrive promptly. */
   List<ApiResponse> sendToEach(ApiRequest request) {
     return ParallelRequests.ofAll(
             endpoints,
@@ -110,7 +108,7 @@ final class ApiClient {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  /** What became of a request so far. */
+  /** The attempts of one request. */
   private final class Tries {
     private final ParallelRequests<ApiResponse> questions = new ParallelRequests<>();
     private final ApiRequest request;
@@ -126,7 +124,7 @@ final class ApiClient {
       this.end = end;
     }
 
-    /** Asks each of {@code endpoints} that has answered what it was asked before. */
+    /** Tries each endpoint that has no attempt in flight, until a response is definite. */
     boolean settledInRound(List<String> endpoints) {
       somebodyThere = false;
       for (String endpoint : endpoints) {
@@ -150,7 +148,7 @@ final class ApiClient {
       questions.ask(endpoint, attempt, () -> http.send(endpoint, request, attempt));
     }
 
-    /** So long that all are asked in half of the time, however short that is. */
+    /** The delay before the next node is tried; for hedged requests, all fit in half the time. */
     private Duration patience(int nodes) {
       return request.mayBeAskedTwice()
           ? least(ParallelRequests.PATIENCE, left().dividedBy(2L * nodes))
@@ -166,7 +164,7 @@ final class ApiClient {
           && (request.mayBeRepeated() || !responseLost && !questions.awaitsSomebody());
     }
 
-    /** Whether the next answer arrives in time and is definite. */
+    /** Whether the next response arrives in time and is definite. */
     private boolean settledWithin(Duration wait) {
       Optional<ParallelRequests.Result<ApiResponse>> next = questions.next(wait);
       return next.isPresent() && settledBy(next.get());
@@ -197,7 +195,7 @@ final class ApiClient {
       return mayBeDone || request.idempotencyKey().isPresent() && questions.awaitsSomebody();
     }
 
-    /** Where nobody listens a moment later nobody does. */
+    /** False if every connection was refused: an immediate retry would be refused too. */
     boolean worthAnotherRound() {
       return questions.awaitsSomebody()
           ? !left().isZero()
@@ -214,7 +212,7 @@ final class ApiClient {
       throw AuthFailures.refusal(request, reply, http.named()).orElse(refusals.of(request, reply));
     }
 
-    /** Said before anybody looks whether the key was used: it settles no earlier attempt. */
+    /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
     private boolean isDiskFull() {
       return reply.error().equals(DISK_FULL);
     }

@@ -2,16 +2,16 @@ package io.raftwood.cli.client;
 
 import io.raftwood.cli.command.CommandFailedException;
 
-/** Knows the refusals of one part of the API. */
+/** The translation of one API's rejections into command failures. */
 public interface ApiRefusals {
   /**
-   * What a definite answer that is no success means.
+   * The failure for a definite response that is not a success.
    *
    * @param reply with a status other than 200 or an {@code Error}
    */
   CommandFailedException of(ApiRequest request, ApiResponse reply);
 
-  /** What a node says that is no node of ours. */
+  /** The message for a server that is not a Raftwood node. */
   static String strangeServer(ApiResponse reply) {
     return reply.endpoint()
         + " returned HTTP "
@@ -19,7 +19,7 @@ public interface ApiRefusals {
         + " without an Error header; is it a Raftwood node? See --endpoints";
   }
 
-  /** What an older node says to a newer command. */
+  /** The message for a node that is too old to know the path. */
   static String unknownPath(ApiRequest request, ApiResponse reply) {
     return reply.endpoint()
         + " does not serve "
@@ -27,7 +27,7 @@ public interface ApiRefusals {
         + ": it runs an older version; choose another node with --endpoints";
   }
 
-  /** What is said of all else. */
+  /** The message for any other error. */
   static String unexplained(ApiRequest request, ApiResponse reply) {
     return reply.endpoint()
         + " returned HTTP "

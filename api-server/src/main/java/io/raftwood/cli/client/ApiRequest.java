@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A request to any node. It is a {@code POST} if it has a body or an idempotency key.
  *
- * @param target what it is about
+ * @param target its subject, for messages
  * @param path with the slash, without the query
  * @param query percent-encoded, without the question mark
  * @param body may be empty
@@ -26,12 +26,11 @@ public record ApiRequest(
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
   private static final String DIGITS = "0123456789ABCDEF";
 
-  /** Reads by {@code path}. */
   public static ApiRequest read(String path, Target target) {
     return new ApiRequest(target, path, "", Bytes.EMPTY, BYTES, Optional.empty());
   }
 
-  /** Writes by {@code path}; carried out once, however often it is sent. */
+  /** A write, which is applied once however often it is sent. */
   public static ApiRequest write(String path, Target target, String idempotencyKey) {
     return new ApiRequest(target, path, "", Bytes.EMPTY, BYTES, Optional.of(idempotencyKey));
   }
@@ -48,7 +47,7 @@ public record ApiRequest(
     return with(name, Long.toString(value));
   }
 
-  /** With a parameter of which a node decodes only braces: the rest is safe in a URL. */
+  /** Adds a parameter in which nodes decode only braces; the rest must be URL-safe. */
   public ApiRequest withPlain(String name, String value) {
     String more = joined(query, name, value.replace("{", "%7B").replace("}", "%7D"));
     return new ApiRequest(target, path, more, body, type, idempotencyKey);
@@ -58,13 +57,12 @@ public record ApiRequest(
     return new ApiRequest(target, path, query, content, type, idempotencyKey);
   }
 
-  /** With a field of the form that the body then is; no other body may be there. */
+  /** Adds a field to the form-encoded body. The request must have no other kind of body. */
   public ApiRequest withField(String name, Bytes value) {
     Bytes form = Bytes.utf8(joined(body.toUtf8(), name, encoded(value)));
     return new ApiRequest(target, path, query, form, FORM, idempotencyKey);
   }
 
-  /** As {@link #withField(String, Bytes)}. */
   public ApiRequest withField(String name, String value) {
     return withField(name, Bytes.utf8(value));
   }
@@ -74,8 +72,8 @@ public record ApiRequest(
   }
 
   /**
-   * Whether another node may get it while the first one may still carry it out. What restores and
-   * imports put has no key, nor have Redis commands: late, it would write over what came after it.
+   * Whether it may be sent to another node while an attempt is in flight. Restores, imports and
+   * Redis writes have no idempotency key, so a late duplicate would overwrite newer data.
    */
   boolean mayBeAskedTwice() {
     return mayBeRepeated()

@@ -4,16 +4,16 @@ import io.raftwood.bytes.Bytes;
 import java.util.OptionalLong;
 
 /**
- * A node's answer.
+ * A node's response.
  *
- * @param endpoint who answered
+ * @param endpoint the node that responded
  * @param status the HTTP status
  * @param error the header {@code Error}, or empty
  * @param version the header {@code Version}
  * @param ttl the header {@code Ttl}: seconds that the record has left; empty if it never expires
- * @param stale whether it may miss recent writes without having been asked for that
- * @param copies what is said of two copies
- * @param body all of it
+ * @param stale whether it may miss recent writes although no stale read was requested
+ * @param copies the result of comparing two replicas
+ * @param body the whole body
  */
 public record ApiResponse(
     String endpoint,
@@ -33,7 +33,7 @@ public record ApiResponse(
    */
   public record Copies(OptionalLong version1, OptionalLong version2, OptionalLong offset) {}
 
-  /** The {@code Error} without what it is about. */
+  /** The {@code Error} header without the detail after the colon. */
   public String errorToken() {
     int colon = error.indexOf(':');
     return colon < 0 ? error : error.substring(0, colon);

@@ -4,13 +4,13 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.util.Optional;
 
-/** What is said to whom a node does not let in. */
+/** The error messages for failed authentication and authorization. */
 public final class AuthFailures {
   private static final String FORBIDDEN = "forbidden";
 
   private AuthFailures() {}
 
-  /** What {@code reply} means if it refuses the user, whatever was asked. */
+  /** The failure for {@code reply} if it denies access; otherwise empty. */
   static Optional<CommandFailedException> refusal(
       ApiRequest request, ApiResponse reply, boolean named) {
     return advice(reply.error(), named)
@@ -31,9 +31,9 @@ public final class AuthFailures {
   }
 
   /**
-   * What to do about the {@code Error} of a node, if it refuses the user.
+   * Advice for an {@code Error} that denies access; otherwise empty.
    *
-   * @param named whether there was a user's name in the request
+   * @param named whether the request had a user name
    */
   public static Optional<String> advice(String error, boolean named) {
     if (error.equals("unauthorized")) {

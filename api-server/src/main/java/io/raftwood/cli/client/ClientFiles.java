@@ -10,11 +10,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Reads a client's PEM files. Apart from {@link Encryption}, which every command has. */
+/** Reads a client's PEM files. Separate from {@link Encryption}, which every command loads. */
 final class ClientFiles {
   private ClientFiles() {}
 
-  /** What all connections are made with. */
   static SSLContext context(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
     return read(() -> ClientContext.of(ca, certificate, key));
   }

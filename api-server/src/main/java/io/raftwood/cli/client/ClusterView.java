@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How much a node's {@code /admin/status} knows of the cluster. Nodes may differ: one that came
- * back with an empty disk, or that is cut off, is no witness while another one is.
+ * The completeness of a node's {@code /admin/status}. A node that has lost its disk or is
+ * partitioned knows less than the others, so the most complete view is preferred.
  */
 public enum ClusterView {
-  /** The node has not joined a cluster, or did not say. */
+  /** The node has not joined a cluster, or its response is invalid. */
   NONE,
-  /** It has the cluster's map, but some group has no leader as far as it can see. */
+  /** The node has the cluster map, but sees no leader for some group. */
   WITHOUT_LEADER,
-  /** It has the map, and every group has a leader. */
+  /** The node has the cluster map, and every data group and {@code meta} has a leader. */
   COMPLETE;
 
-  /** What a node says is taken for how things are for so long; nodes report twice a second. */
+  /** The age up to which a report counts as current; nodes report twice a second. */
   private static final long CURRENT_MILLIS = 3_000;
 
-  /** The view that {@code status} shows, the body of an answer. */
+  /** Classifies the response body {@code status}. */
   public static ClusterView of(String status) {
     try {
       JSONObject root = JSON.parseObject(status);
@@ -47,7 +47,7 @@ public enum ClusterView {
     return all ? COMPLETE : WITHOUT_LEADER;
   }
 
-  /** Whether what is said of a node or replica was reported a moment ago. */
+  /** Whether the report of a node or replica is recent. */
   public static boolean isCurrent(JSONObject reported) {
     return reported.getLongValue("ageMillis") <= CURRENT_MILLIS;
   }

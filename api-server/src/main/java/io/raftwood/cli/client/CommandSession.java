@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One command: sends its requests and prints what comes of them. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * The session of one command, which sends its requests and prints the results. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
  */
 public final class CommandSession {
   private static final String STALE =
@@ -33,11 +33,7 @@ public final class CommandSession {
   private final Duration limit;
   private boolean warned;
 
-  /**
-   * With what {@code options} ask for.
-   *
-   * @param err where warnings go
-   */
+  /** Connects as {@code options} specify; warnings go to {@code err}. */
   public CommandSession(
       RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     boolean terminal = streams.terminal().getAsBoolean();
@@ -66,7 +62,7 @@ public final class CommandSession {
     this.limit = like.limit;
   }
 
-  /** The same command's requests to another cluster. */
+  /** A session with another cluster that shares this one's output and timeout. */
   public CommandSession to(List<String> endpoints, Identity identity, ApiRefusals refusals) {
     return new CommandSession(
         this,
@@ -76,7 +72,7 @@ public final class CommandSession {
         new ApiClient(endpoints, limit, identity, refusals));
   }
 
-  /** The answer that is a success; says so if it is stale. */
+  /** Returns the successful response, and warns once about stale reads. */
   public ApiResponse send(ApiRequest request) {
     ApiResponse reply = client.send(request);
     if (reply.stale() && !warned) {
@@ -86,7 +82,7 @@ public final class CommandSession {
     return reply;
   }
 
-  /** As {@link #send} without retries, for a read that the command can do without. */
+  /** Like {@link #send}, but without retries, for an optional read. */
   public ApiResponse sendOnce(ApiRequest request) {
     if (warned) {
       throw new CommandFailedException(ExitCode.UNAVAILABLE, "there is no leader");
@@ -95,8 +91,8 @@ public final class CommandSession {
   }
 
   /**
-   * The cluster's status, from the node that knows most of it: one that came back with an empty
-   * disk, or is cut off, does not speak for the others.
+   * The cluster's status from the node with the most complete view, since one that has lost its
+   * disk or is partitioned would mislead.
    */
   public ApiResponse status(ApiRequest request) {
     ApiResponse first = client.send(request);
@@ -111,24 +107,20 @@ public final class CommandSession {
     return ClusterView.of(reply.body().toUtf8());
   }
 
-  /**
-   * Where to {@link #sendTo} nodes.
-   *
-   * @param addresses by the nodes' names, as the cluster has them
-   */
+  /** Maps the cluster map's addresses, by node name, to endpoints for {@link #sendTo}. */
   public Map<String, String> ofNodes(Map<String, String> addresses) {
     return NodeEndpoints.of(endpoints, addresses, identity);
   }
 
-  /** As {@link #send}, asked of one node alone. */
+  /** Like {@link #send}, but to one node only. */
   public ApiResponse sendTo(String endpoint, ApiRequest request) {
     return toNode(endpoint).send(request);
   }
 
   /**
-   * Asks all of {@code nodes} at the same time, each once. Thread-safe.
+   * Sends a request to all {@code nodes} in parallel, without retries. Thread-safe.
    *
-   * @return the answers that came within {@code wait}, refusals too
+   * @return the responses that came within {@code wait}, including rejections
    */
   public List<ApiResponse> sendToEach(
       Collection<String> nodes, Duration wait, Function<String, ApiRequest> request) {
@@ -142,9 +134,9 @@ public final class CommandSession {
   }
 
   /**
-   * Fails soon if {@code endpoint} is silent, before anything is asked that may take long.
+   * Fails fast if {@code endpoint} is unresponsive; call it before a slow request.
    *
-   * @throws CommandFailedException when it is
+   * @throws CommandFailedException if the node does not respond
    */
   public void requireAlive(String endpoint) {
     Target node = new Target(endpoint, "raftwood admin status", "raftwood admin status");
@@ -157,17 +149,17 @@ public final class CommandSession {
     return single.computeIfAbsent(endpoint, toOne);
   }
 
-  /** Says {@code line} beside the results. */
+  /** Prints {@code line} to standard error. */
   public void warn(String line) {
     err.println(line);
   }
 
-  /** Prints the one result of a command, of which raw form shows {@code main} alone. */
+  /** Prints a command's single result; raw output has only {@code main}. */
   public void one(List<Cell> row, Cell main) {
     results.one(row, main);
   }
 
-  /** Prints that there is nothing, of which raw form says nothing. */
+  /** Prints a result without a value; raw output is empty. */
   public void absent(List<Cell> row) {
     results.absent(row);
   }
@@ -177,17 +169,17 @@ public final class CommandSession {
     results.row(row);
   }
 
-  /** Whether rows are printed as objects, which need not all have the same cells. */
+  /** Whether rows are printed as JSON objects, which need not all have the same cells. */
   public boolean hasObjects() {
     return results.hasObjects();
   }
 
-  /** Prints a line, whatever form is wanted; {@link #end} must follow the last one. */
+  /** Prints a line in any output format; {@link #end} must follow the last one. */
   public void line(String text) {
     results.line(text);
   }
 
-  /** All rows so far are to be seen. */
+  /** Flushes the output. */
   public void end() {
     results.flush();
   }

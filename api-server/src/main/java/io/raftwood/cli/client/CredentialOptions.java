@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** As whom a command asks. A password is never an argument: others could read it. */
+/** The credential options. A password is never an argument, which other users could read. */
 public final class CredentialOptions {
   private static final String VARIABLE = "RAFTWOOD_PASSWORD";
   private static final int LINE_BYTES_MAX = 1 << 16;
@@ -47,7 +47,7 @@ public final class CredentialOptions {
   @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.")
   private Optional<Path> key = Optional.empty();
 
-  /** Read before all other options, whose defaults it holds. */
+  /** Only declares the option: {@code ClientFile} reads it earlier, to supply defaults. */
   @Option(
       names = "--client-config",
       paramLabel = "FILE",
@@ -55,11 +55,11 @@ public final class CredentialOptions {
           "YAML file with defaults for endpoints, ca, cert, key, user and password-file"
               + " (default: ~/.config/raftwood/client.yaml).")
   void clientFile(Path file) {
-    // Nothing is left to do.
+    // Already handled.
   }
 
   /**
-   * As whom to ask.
+   * The identity that the options specify.
    *
    * @throws CommandFailedException (usage) when a user has neither a password nor a certificate
    */
@@ -75,7 +75,7 @@ public final class CredentialOptions {
         : Optional.of(header(name, password(name)));
   }
 
-  /** The header of {@code name}, whose password is {@code password}. */
+  /** The {@code Authorization} header for basic authentication. */
   public static String header(String name, String password) {
     byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
     return "Basic " + Base64.getEncoder().encodeToString(pair);
@@ -97,7 +97,7 @@ public final class CredentialOptions {
   }
 
   /**
-   * The first line of a file without its end.
+   * The first line of a file without its line terminator.
    *
    * @throws CommandFailedException (usage) when it cannot be read or the line is empty
    */

@@ -8,8 +8,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * How a command speaks TLS. Nothing is read or set up before the first request that needs it, for
- * most commands need none and TLS costs more than they do. Thread-safe.
+ * A command's TLS configuration. It is loaded lazily, since most commands need no TLS and its setup
+ * costs more than they do. Thread-safe.
  */
 public final class Encryption {
   private final Optional<Path> ca;
@@ -19,10 +19,10 @@ public final class Encryption {
   private Optional<SSLSocketFactory> sockets = Optional.empty();
 
   /**
-   * With these PEM files.
+   * Uses these PEM files.
    *
-   * @param ca whom to trust; without it whom this machine trusts
-   * @param certificate who the client is, if it has one
+   * @param ca the trusted CA; if empty, the system's trust store
+   * @param certificate the client certificate, if any
    */
   public Encryption(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
     this.ca = ca;
@@ -30,18 +30,17 @@ public final class Encryption {
     this.key = key;
   }
 
-  /** What all connections with these files are made with. */
   public static SSLContext contextOf(
       Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
     return new Encryption(ca, certificate, key).context();
   }
 
-  /** Without files. */
+  /** No client certificate, and the system's trust store. */
   public static Encryption none() {
     return new Encryption(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** Whether nodes are trusted that the cluster's authority has certified. */
+  /** Whether a CA file was given. */
   boolean namesAuthority() {
     return ca.isPresent();
   }
@@ -52,7 +51,7 @@ public final class Encryption {
   }
 
   /**
-   * Makes what {@code endpoints} need, before a request is under way.
+   * Loads the TLS context if an endpoint needs it, before any request is in flight.
    *
    * @throws CommandFailedException (usage) when a file cannot be used
    */
@@ -64,7 +63,6 @@ public final class Encryption {
     }
   }
 
-  /** For all connections. */
   public synchronized SSLContext context() {
     if (context.isEmpty()) {
       context = Optional.of(ClientFiles.context(ca, certificate, key));
@@ -72,7 +70,7 @@ public final class Encryption {
     return context.get();
   }
 
-  /** The same one each time: connections are kept by it. */
+  /** Always one instance, since the JDK pools connections by socket factory. */
   synchronized SSLSocketFactory sockets() {
     if (sockets.isEmpty()) {
       sockets = Optional.of(context().getSocketFactory());

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A request that is sent to one node, once. By {@link HttpURLConnection}: the JDK's newer client
+ * A single HTTP request to one node. It uses {@link HttpURLConnection}: the JDK's newer client
  * takes half a second and more to set up, many times what a command needs.
  *
  * @param path with the query
@@ -27,25 +27,23 @@ public record HttpExchange(
   private static final int CONNECT_MILLIS = 2000;
   private static final int BODY_MAX = 256 * 1024 * 1024;
 
-  /** A whole answer, whatever its status. */
+  /** A complete response, whatever its status. */
   public static final class Response {
     private final HttpURLConnection connection;
     private final int status;
     private final Bytes body;
 
-    /** What {@link HttpExchange#begun} has begun, to its end. */
+    /** Reads the rest of the response that {@link HttpExchange#begun} has started. */
     Response(HttpURLConnection connection) throws IOException {
       this.connection = connection;
       this.status = connection.getResponseCode();
       this.body = read(connection, status);
     }
 
-    /** The HTTP status. */
     public int status() {
       return status;
     }
 
-    /** The body. */
     public Bytes body() {
       return body;
     }
@@ -58,21 +56,21 @@ public record HttpExchange(
   }
 
   /**
-   * Sends it and waits for the whole answer.
+   * Sends the request and waits for the complete response.
    *
-   * @param endpoint as {@link NodeUrl} says
-   * @param limit for each pause of the answer
-   * @throws NotSentException when the node has seen nothing of it
-   * @throws IOException when there is no whole answer: what the node did is unknown
+   * @param endpoint a {@link NodeUrl}
+   * @param limit the read timeout
+   * @throws NotSentException if the request did not reach the node
+   * @throws IOException if the response is missing or incomplete: the outcome is unknown
    */
   public Response send(String endpoint, Encryption encryption, Duration limit) throws IOException {
     return new Response(begun(endpoint, encryption, limit));
   }
 
   /**
-   * Sends it and waits for the head of the answer, whose body can be read as it comes.
+   * Sends the request and waits for the response headers; the body can then be streamed.
    *
-   * @param limit for each pause of the answer, later ones too
+   * @param limit the read timeout, also for the body
    * @throws IOException as {@link #send}
    */
   HttpURLConnection begun(String endpoint, Encryption encryption, Duration limit)
@@ -86,13 +84,13 @@ public record HttpExchange(
       IOException cause = (IOException) e.getCause();
       throw new NotSentException(TlsFailure.explained(endpoint, encryption, cause));
     } catch (IOException e) {
-      // With TLS 1.3 a node looks at a client's certificate when that takes the handshake for done.
+      // In TLS 1.3 the node checks a client certificate after the client's handshake has ended.
       IOException why = TlsFailure.explained(endpoint, encryption, e);
       throw why instanceof ConnectException ? new NotSentException(why) : why;
     }
   }
 
-  /** Why there is no answer, for people. */
+  /** A human-readable reason for {@code failure}. */
   public static String reason(IOException failure) {
     if (failure instanceof NotSentException) {
       return reason((IOException) failure.getCause());
@@ -137,7 +135,7 @@ public record HttpExchange(
     headers.forEach(connection::setRequestProperty);
     if (body.isPresent()) {
       connection.setDoOutput(true);
-      // Also keeps the JDK from sending it a second time on its own.
+      // Also keeps the JDK from retrying the request on its own.
       connection.setFixedLengthStreamingMode(body.get().length());
     }
     try {

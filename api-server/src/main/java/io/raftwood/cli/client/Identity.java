@@ -3,7 +3,7 @@ package io.raftwood.cli.client;
 import java.util.Optional;
 
 /**
- * As whom a command asks.
+ * A command's credentials.
  *
  * @param authorization the header of every request, if any
  * @param encryption for nodes that speak TLS

@@ -14,22 +14,22 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Where to ask single nodes. The cluster knows their plain addresses only, so who asks over TLS
- * takes the endpoint on each node's host, or else the same port there. Where the host does not
- * tell, the endpoints are asked who they are. A node on loopback that is none of them is asked in
- * the clear.
+ * The endpoints of individual nodes. The cluster map has only plain HTTP addresses, so a TLS client
+ * uses the given endpoint on each node's host, or else the same port there. If the host is
+ * ambiguous, the endpoints are asked for their node names. A node on loopback that matches no
+ * endpoint is contacted without TLS.
  */
 public final class NodeEndpoints {
-  /** The first handshake of a command is slow, and a silent node is waited for once. */
+  /** Generous, since a command's first handshake is slow and this wait happens only once. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private NodeEndpoints() {}
 
   /**
-   * Endpoints by the nodes' names.
+   * Endpoints by node name.
    *
    * @param given the endpoints of the command
-   * @param addresses {@code host:port} by the nodes' names, as the cluster has them
+   * @param addresses {@code host:port} by node name, as the cluster has them
    * @throws CommandFailedException (usage) when two nodes cannot be told apart
    */
   public static Map<String, String> of(
@@ -37,7 +37,7 @@ public final class NodeEndpoints {
     return of(given, addresses, endpoints -> identify(endpoints, identity));
   }
 
-  /** As the other; {@code identify} gives those of some endpoints that answer, by their names. */
+  /** Maps addresses to endpoints; {@code identify} returns responding endpoints by node name. */
   static Map<String, String> of(
       List<String> given,
       Map<String, String> addresses,
@@ -96,7 +96,7 @@ public final class NodeEndpoints {
     return known;
   }
 
-  /** Whose {@code status} it is: a node tells the end of its own certificate alone. */
+  /** The node that sent {@code status}: only its own entry has {@code certificateEnds}. */
   private static Optional<String> speaker(String status) {
     return Optional.ofNullable(JSON.parseObject(status).getJSONObject("cluster")).stream()
         .flatMap(cluster -> cluster.getList("nodes", JSONObject.class).stream())

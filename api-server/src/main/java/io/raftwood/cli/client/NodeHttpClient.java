@@ -12,16 +12,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Sends calls on records and trees to single nodes. Thread-safe. */
+/** Sends an {@link ApiRequest} to a single node. Thread-safe. */
 final class NodeHttpClient {
   private final Identity identity;
 
-  /** Asks as {@code identity}. */
   NodeHttpClient(Identity identity) {
     this.identity = identity;
   }
 
-  /** Whether requests say whose they are. */
+  /** Whether requests have an {@code Authorization} header. */
   boolean named() {
     return identity.authorization().isPresent();
   }
@@ -33,11 +32,11 @@ final class NodeHttpClient {
   }
 
   /**
-   * Sends {@code request} and hands the lines of a success to {@code lines} as they come. The
-   * answer is returned if it is none.
+   * Sends {@code request} and streams the lines of a successful response to {@code lines}. Returns
+   * the response only if it is a rejection.
    *
-   * @param silence after which the node is taken for dead
-   * @throws IOException when the answer breaks off, or there is none
+   * @param silence the read timeout, after which the node is presumed dead
+   * @throws IOException if the response is missing or breaks off
    */
   Optional<ApiResponse> follow(
       String endpoint, ApiRequest request, Duration silence, ResponseStream.Lines lines)

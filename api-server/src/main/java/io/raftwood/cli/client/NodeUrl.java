@@ -5,7 +5,7 @@ import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Endpoint;
 
 /**
- * Where a node is, as a user writes it: {@code host:port}, {@code http://host:port} or {@code
+ * A node's endpoint as a user writes it: {@code host:port}, {@code http://host:port} or {@code
  * https://host:port}.
  */
 public final class NodeUrl {
@@ -19,7 +19,7 @@ public final class NodeUrl {
     return endpoint.startsWith(ENCRYPTED);
   }
 
-  /** The address of {@code uri} there. */
+  /** The URL of {@code uri} at {@code endpoint}. */
   public static String of(String endpoint, String uri) {
     return (isEncrypted(endpoint) ? ENCRYPTED : PLAIN) + bare(endpoint) + uri;
   }

@@ -21,16 +21,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Questions to several nodes at the same time, so that one that takes them and stays silent, as a
- * frozen host does, holds up no other. For one thread.
+ * Concurrent requests to several nodes, so that one that accepts a request and never responds, as a
+ * frozen host does, does not delay the others. Not thread-safe.
  *
- * @param <A> an answer
+ * @param <A> a response
  */
 public final class ParallelRequests<A> {
-  /** After so long without an answer another node is asked as well. */
+  /** The hedging delay: after this long without a response, another node is tried as well. */
   public static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Threads end with the process; one that hangs is left alone and another one made. */
+  /** Daemon threads without a bound: one that hangs is abandoned, and another is created. */
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(Daemons.named("request"));
 
@@ -38,29 +38,28 @@ public final class ParallelRequests<A> {
   private final Set<String> open = new HashSet<>();
 
   /**
-   * What is asked of one node.
+   * A request to one node.
    *
-   * @param <A> its answer
+   * @param <A> its response
    */
   @FunctionalInterface
   public interface Query<A> {
-    /** Asks and waits for the answer. */
+    /** Sends the request and waits for the response. */
     A ask() throws IOException;
   }
 
   /**
-   * What came of a question: an answer, or why there is none.
+   * The result of a request: a response or a failure.
    *
-   * @param <A> its answer
-   * @param endpoint who was asked
+   * @param <A> the response type
    */
   public record Result<A>(String endpoint, Optional<A> response, Optional<IOException> failure) {}
 
   /**
-   * Asks all of {@code endpoints} at the same time.
+   * Sends a request to all {@code endpoints} in parallel.
    *
-   * @param limit after which a question has failed
-   * @return what came of each, by endpoint
+   * @param limit the timeout of each request
+   * @return the results by endpoint
    */
   public static <A> Map<String, Result<A>> ofAll(
       Collection<String> endpoints, Duration limit, Function<String, Query<A>> question) {
@@ -73,7 +72,7 @@ public final class ParallelRequests<A> {
     return all;
   }
 
-  /** Asks {@code endpoint}; after {@code limit} that has failed. */
+  /** Starts a request to {@code endpoint} that times out after {@code limit}. */
   public void ask(String endpoint, Duration limit, Query<A> question) {
     open.add(endpoint);
     CompletableFuture<A> future = new CompletableFuture<>();
@@ -103,7 +102,7 @@ public final class ParallelRequests<A> {
     return cause instanceof IOException failure ? failure : new IOException(cause);
   }
 
-  /** The next answer to arrive; empty when none does within {@code wait}. */
+  /** The next response to arrive; empty when none does within {@code wait}. */
   public Optional<Result<A>> next(Duration wait) {
     try {
       Optional<Result<A>> response =
@@ -116,12 +115,12 @@ public final class ParallelRequests<A> {
     }
   }
 
-  /** Whether {@code endpoint} was asked and has not answered. */
+  /** Whether a request to {@code endpoint} is in flight. */
   public boolean awaits(String endpoint) {
     return open.contains(endpoint);
   }
 
-  /** Whether anybody who was asked has not answered. */
+  /** Whether any request is in flight. */
   public boolean awaitsSomebody() {
     return !open.isEmpty();
   }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** Options of every command that reads or writes data. */
 public class RequestFlags extends ConnectionOptions {
-  /** A node remembers an idempotency key for ten minutes: no repetition may come later. */
+  /** Nodes remember an idempotency key for ten minutes, so no retry may come later. */
   private static final int TIMEOUT_MAX = 300;
 
   @Option(
@@ -51,22 +51,22 @@ public class RequestFlags extends ConnectionOptions {
     return timeoutSeconds;
   }
 
-  /** How to print; {@code terminal}: whether standard output is one. */
+  /** The output format, whose default depends on whether standard output is a terminal. */
   public Output output(boolean terminal) {
     return output.orElse(terminal ? Output.table : Output.raw);
   }
 
-  /** The bytes that an argument stands for; may be none. */
+  /** Decodes an argument by {@code --encoding}; the result may be empty. */
   public Bytes anyBytes(String argument) {
     return encoding.decode(argument);
   }
 
-  /** The bytes of an argument that is always text; {@code what} names it. */
+  /** Decodes a non-empty argument as UTF-8; {@code what} names it in errors. */
   public Bytes text(String what, String argument) {
     return some(what, Encoding.utf8.decode(argument));
   }
 
-  /** The bytes that an argument stands for, at least one; {@code what} names it. */
+  /** Decodes a non-empty argument by {@code --encoding}; {@code what} names it in errors. */
   public Bytes bytes(String what, String argument) {
     return some(what, anyBytes(argument));
   }

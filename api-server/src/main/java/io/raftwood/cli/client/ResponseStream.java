@@ -13,16 +13,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Follows an answer without an end, line by line. When the node that sends it ends, breaks off or
- * falls silent, the next one is asked to go on. For one thread.
+ * A streaming response, read line by line. If the node closes it, fails or falls silent, the stream
+ * resumes on the next node. Not thread-safe.
  */
 public final class ResponseStream {
-  /** A node says something every ten seconds, even if nothing happens. */
+  /** The read timeout. An idle node sends a heartbeat every ten seconds. */
   private static final Duration SILENCE = Duration.ofSeconds(25);
 
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  /** Said by a node that has no room for one more who follows; another one may have. */
+  /** The error of a node at its watcher limit; another node may have capacity. */
   private static final String FULL = "too-many-watchers";
 
   private final List<String> endpoints;
@@ -31,24 +31,24 @@ public final class ResponseStream {
   private final ApiRefusals refusals;
   private final PrintWriter err;
 
-  /** Why no node goes on, since the last line. */
+  /** The failures since the last line, by endpoint. */
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
   private boolean somebodyThere;
   private boolean ended;
   private long lostAt;
 
-  /** Takes lines. */
+  /** A consumer of lines. */
   @FunctionalInterface
   public interface Lines {
-    /** Takes the next one; false = no more are wanted. */
+    /** Receives the next line; returns false to stop. */
     boolean take(String line);
   }
 
   /**
-   * With what {@code options} ask for. Their time-out is how long all nodes may be away.
+   * The timeout in {@code options} limits how long all nodes may be unavailable.
    *
-   * @param err is told where it goes on
+   * @param err receives a notice of each failover
    */
   public ResponseStream(RequestFlags options, ApiRefusals refusals, PrintWriter err) {
     Identity identity = options.identity();
@@ -62,10 +62,10 @@ public final class ResponseStream {
   }
 
   /**
-   * Hands over lines until {@code lines} wants no more.
+   * Streams lines until {@code lines} returns false.
    *
-   * @param next asks for what follows the last line
-   * @throws CommandFailedException when no node goes on, or one refuses to for good
+   * @param next builds the request that resumes after the last line
+   * @throws CommandFailedException if no node can resume, or one rejects the request for good
    */
   public void follow(Supplier<ApiRequest> next, Lines lines) {
     for (int turn = 0; !ended; turn++) {
@@ -86,11 +86,11 @@ public final class ResponseStream {
     }
   }
 
-  /** Follows what {@code endpoint} sends; says why that has ended. */
+  /** Streams from {@code endpoint}, and returns why the stream ended. */
   private String followOne(String endpoint, ApiRequest request, Lines lines) {
     try {
       if (endpoints.size() > 1) {
-        // One that takes requests and stays silent, as a frozen host does, is found out soon.
+        // Detects a frozen host, which accepts requests but never responds, without a long wait.
         http.send(endpoint, ApiRequest.read("/livez", request.target()), ParallelRequests.PATIENCE);
       }
       Optional<ApiResponse> refusal =
@@ -120,7 +120,7 @@ public final class ResponseStream {
     }
   }
 
-  /** Where nobody listens at the beginning, nobody is waited for. */
+  /** Pauses before a retry; fails after the timeout, or at once if no node was ever reached. */
   private void awaitNextRound(ApiRequest request) {
     if (!somebodyThere || System.nanoTime() - lostAt > limit.toNanos()) {
       throw UnavailableMessage.unavailable(request, text(), somebodyThere);

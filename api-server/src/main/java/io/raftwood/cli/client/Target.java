@@ -4,14 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.PrintableBytes;
 
 /**
- * What a request is about, for messages.
+ * The subject of a request, for messages.
  *
  * @param text {@code key 'a'}
  * @param reading the command that shows it
  * @param listing the command that shows what else there is
  */
 public record Target(String text, String reading, String listing) {
-  /** Where quoted names end in messages. */
+  /** The length at which messages truncate names. */
   private static final int NAME_MAX = 200;
 
   /** A name as people read it, in quotes. */

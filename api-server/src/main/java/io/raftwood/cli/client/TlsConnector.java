@@ -3,11 +3,11 @@ package io.raftwood.cli.client;
 import java.net.HttpURLConnection;
 import javax.net.ssl.HttpsURLConnection;
 
-/** Apart from {@link NodeHttpClient}, so that a command without TLS loads none of it. */
+/** TLS setup, separate from {@link HttpExchange} so that plain HTTP loads no TLS classes. */
 final class TlsConnector {
   private TlsConnector() {}
 
-  /** Has {@code connection}, which is not open yet, encrypt as {@code encryption} says. */
+  /** Configures TLS on {@code connection}, which must not be open yet. */
   static void encrypt(HttpURLConnection connection, Encryption encryption) {
     ((HttpsURLConnection) connection).setSSLSocketFactory(encryption.sockets());
   }

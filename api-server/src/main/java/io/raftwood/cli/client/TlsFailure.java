@@ -8,19 +8,19 @@ import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Says in words why a node and a command do not understand each other, and what to do. */
+/** Error messages and advice for TLS failures. */
 public final class TlsFailure {
-  /** What a port for HTTPS answers to a request in the clear, as {@code Error}. */
+  /** The {@code Error} with which an HTTPS port responds to a plain HTTP request. */
   public static final String WANTED = "https-required";
 
-  /** In what the JDK says of an answer in the clear, which it has two sentences for. */
+  /** Common to the JDK's two messages for a plaintext response. */
   private static final String NOT_TLS = "recognized SSL message";
 
   private static final String REFUSED = "Received fatal alert: ";
 
   private TlsFailure() {}
 
-  /** What to do about a port that answers {@link #WANTED}: the node has done nothing. */
+  /** The failure for a {@link #WANTED} response; the node has not executed the request. */
   public static ConnectException wanted(String endpoint) {
     return new ConnectException(
         "the node speaks HTTPS; use https://"
@@ -29,7 +29,7 @@ public final class TlsFailure {
   }
 
   /**
-   * What {@code failure} of a request to {@code endpoint}, over TLS, means.
+   * Explains the {@code failure} of a TLS request to {@code endpoint}.
    *
    * @return a {@link ConnectException} if the node has seen nothing of the request
    */

@@ -3,13 +3,13 @@ package io.raftwood.cli.client;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
-/** What is said when no node has given a definite answer. */
+/** The failures for a request that no node could serve. */
 final class UnavailableMessage {
   private static final String CHECK = "'raftwood admin status' shows the leaders and alarms";
 
   private UnavailableMessage() {}
 
-  /** Nobody carried it out. */
+  /** No node executed the request. */
   static CommandFailedException unavailable(
       ApiRequest request, String reasons, boolean somebodyThere) {
     String done = request.idempotencyKey().isPresent() ? ", nothing was changed" : "";
@@ -24,7 +24,7 @@ final class UnavailableMessage {
         next);
   }
 
-  /** There is no room for it. */
+  /** The write was rejected for lack of disk space. */
   static CommandFailedException diskFull(ApiRequest request, ApiResponse reply) {
     return CommandFailedException.advised(
         ExitCode.UNAVAILABLE,
@@ -35,7 +35,7 @@ final class UnavailableMessage {
             + "' shows which disk is full");
   }
 
-  /** Somebody may have carried it out. */
+  /** The write may have been applied. */
   static CommandFailedException unknown(ApiRequest request, String reasons) {
     return CommandFailedException.advised(
         ExitCode.UNKNOWN,

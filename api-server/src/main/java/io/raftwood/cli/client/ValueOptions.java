@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where a value comes from, if not from an argument. */
+/** The option that reads a value from a file instead of an argument. */
 public final class ValueOptions {
   /** The help of the argument that {@code --file} replaces. */
   public static final String HELP = "Give - to read it from standard input.";
@@ -21,7 +21,6 @@ public final class ValueOptions {
       description = "Read the value from this file, byte for byte.")
   private Optional<Path> file = Optional.empty();
 
-  /** Whether {@code --file} is given. */
   public boolean hasFile() {
     return file.isPresent();
   }

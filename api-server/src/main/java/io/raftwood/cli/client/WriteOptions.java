@@ -23,15 +23,15 @@ public class WriteOptions extends RequestFlags {
     return ApiRequest.write(path, target, idempotencyKey());
   }
 
-  /** Whether the request's key was given. */
+  /** Whether {@code --idempotency-key} was given. */
   public boolean isNamed() {
     return idempotencyKey.isPresent();
   }
 
   /**
-   * The key that every sending of the request has.
+   * The key that all attempts of the request share.
    *
-   * @throws CommandFailedException (usage) when a node would not take it
+   * @throws CommandFailedException (usage) when a node would not accept it
    */
   private String idempotencyKey() {
     String key = idempotencyKey.orElseGet(WriteOptions::randomKey);
@@ -42,7 +42,6 @@ public class WriteOptions extends RequestFlags {
     return key;
   }
 
-  /** A key that nobody else has. */
   public static String randomKey() {
     byte[] bytes = new byte[RANDOM_KEY_BYTES];
     new SecureRandom().nextBytes(bytes);

@@ -1,9 +1,8 @@
 /**
- * Requests of commands to any node of a running cluster: as whom they are sent, and how they are
- * repeated.
+ * The HTTP client of the command line: credentials, TLS, retries and failover.
  *
- * <p>Belongs here: what commands on records and on trees have in common. Does not belong here: what
- * a request or a refusal means. Commands run on the main thread; a request has a thread of its own,
- * so that a node that takes no bytes cannot hold the command up.
+ * <p>Belongs here: what commands on records and on trees have in common. Does not belong here: the
+ * meaning of a request or a rejection. Commands run on the main thread; each request has its own
+ * thread, so that a node that stops reading cannot block the command.
  */
 package io.raftwood.cli.client;

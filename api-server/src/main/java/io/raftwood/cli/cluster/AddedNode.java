@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes the directory of one node. */
+/** The generator of one node's directory: its certificate and configuration. */
 final class AddedNode {
   private final ClusterFiles files;
   private final Optional<Path> elsewhere;
 
-  /** For the cluster in {@code files}, whose authority is there or {@code elsewhere}. */
+  /** The CA is in {@code files}, unless {@code elsewhere} names its directory. */
   AddedNode(ClusterFiles files, Optional<Path> elsewhere) {
     this.files = files;
     this.elsewhere = elsewhere;
   }
 
-  /** Writes the directory of {@code text}, {@code NAME=HOST}, and says how the node comes in. */
+  /** Writes the directory for {@code text} ({@code NAME=HOST}); returns how to add the node. */
   List<String> write(String text, int days, boolean force) {
     List<ServerConfig> configs = configs();
     ClusterConfig before = newest(configs);
@@ -46,13 +46,13 @@ final class AddedNode {
     return said(own.node());
   }
 
-  /** Another machine may get the name: then the certificate that it had before is revoked. */
+  /** Starts after the name's old certificate, which is revoked if another machine gets the name. */
   private static Validity afterOld(Path directory, Validity validity) {
     Path old = directory.resolve(ClusterFiles.NODE);
     return Files.exists(old) ? validity.after(PemFile.leafFirst(old).get(0)) : validity;
   }
 
-  /** Adds what the node {@code own} gets. */
+  /** Adds the files of the node {@code own} to {@code written}. */
   static void add(
       NewFiles written,
       ClusterFiles files,
@@ -78,7 +78,7 @@ final class AddedNode {
         .toList();
   }
 
-  /** The port from which the other nodes' were counted; 0 if they have none. */
+  /** The base port of the existing nodes' Redis TLS ports; 0 if they have none. */
   private static int redisPort(List<ServerConfig> configs) {
     return configs.stream()
         .mapToInt(config -> config.redis().tlsPort())
@@ -87,7 +87,7 @@ final class AddedNode {
         .orElse(0);
   }
 
-  /** What the node that was added last knows of the others. */
+  /** The cluster configuration of the node that was added last, which lists the most nodes. */
   private static ClusterConfig newest(List<ServerConfig> configs) {
     return configs.stream()
         .map(ServerConfig::cluster)

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Finds a cluster's authority again, and says how long it can issue for. */
+/** Loads a cluster's certificate authority (CA), and limits validities to its lifetime. */
 final class Authority {
   private Authority() {}
 
   /**
-   * The authority that {@code files} were made with.
+   * The CA that issued the certificates in {@code files}.
    *
-   * @param elsewhere where its key was taken, if not left in its place
+   * @param elsewhere the CA's directory, if it was moved
    * @throws BadCertificateException when its files cannot be used
    */
   static CertificateAuthority load(ClusterFiles files, Optional<Path> elsewhere) {
@@ -31,9 +31,9 @@ final class Authority {
   }
 
   /**
-   * {@code days} from now on.
+   * A validity of {@code days} from now.
    *
-   * @throws CommandFailedException (usage) when the authority ends before
+   * @throws CommandFailedException (usage) if the CA expires earlier
    */
   static Validity validity(CertificateAuthority authority, int days) {
     Instant end = authority.own().certificate().getNotAfter().toInstant();

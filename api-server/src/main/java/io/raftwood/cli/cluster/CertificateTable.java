@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says in words for whom certificates are and until when. */
+/** A report of the owners and expiry dates of certificates. */
 final class CertificateTable {
   private static final Duration SOON = Duration.ofDays(30);
 
@@ -27,7 +27,7 @@ final class CertificateTable {
     this.now = now;
   }
 
-  /** All certificates below {@code place}, or in it if it is a file; each authority once. */
+  /** Adds the distinct certificates in the file or directory {@code place}. */
   CertificateTable add(Path place) {
     if (!Files.exists(place)) {
       add(place + ": no such file or directory", false);
@@ -67,7 +67,7 @@ final class CertificateTable {
     allLast &= lasts;
   }
 
-  /** For whom {@code certificate} is: {@code node n1 at db1.example}. */
+  /** The owner of {@code certificate}: {@code node n1 at db1.example}. */
   static String whose(X509Certificate certificate) {
     if (certificate.getBasicConstraints() >= 0) {
       return "the CA of " + CertificateNames.subject(certificate);
@@ -102,12 +102,12 @@ final class CertificateTable {
         && !now.isBefore(certificate.getNotBefore().toInstant());
   }
 
-  /** The date of {@code instant}, of the same calendar everywhere. */
+  /** The UTC date of {@code instant}. */
   static String day(Instant instant) {
     return instant.atZone(ZoneOffset.UTC).toLocalDate().toString();
   }
 
-  /** Whether each is valid now and for 30 days more. */
+  /** Whether every certificate is valid now and for another 30 days. */
   boolean allLast() {
     return allLast;
   }

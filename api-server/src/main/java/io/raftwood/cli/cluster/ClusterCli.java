@@ -39,12 +39,12 @@ import picocli.CommandLine.Parameters;
 public final class ClusterCli extends CommandGroup {
   private ClusterCli() {}
 
-  /** The command with all below it, to be added to a program. */
+  /** The command with its subcommands. */
   public static CommandLine line() {
     return new CommandLine(new ClusterCli());
   }
 
-  /** What all commands have that issue certificates. */
+  /** Options of all commands that issue certificates. */
   static final class IssueOptions {
     @Option(
         names = "--days",
@@ -54,7 +54,7 @@ public final class ClusterCli extends CommandGroup {
     private int days;
   }
 
-  /** What the configurations of a new cluster's nodes get. */
+  /** Settings for the nodes of a new cluster. */
   static final class NodeOptions {
     @Option(
         names = "--groups",
@@ -73,7 +73,7 @@ public final class ClusterCli extends CommandGroup {
     private int redisPort;
   }
 
-  /** Where the key of an authority is that exists. */
+  /** The location of an existing CA. */
   static final class AuthorityOptions {
     @Option(
         names = "--ca",

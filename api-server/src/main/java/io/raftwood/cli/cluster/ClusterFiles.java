@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What lies where in the directory of a cluster.
+ * The layout of the directory that {@code raftwood cluster new} writes.
  *
  * @param directory as the user named it
  */
@@ -23,17 +23,16 @@ record ClusterFiles(Path directory) {
   static final String CLIENT_KEY = "client.key";
   static final String CLIENT_CONFIGURATION = "client.yaml";
 
-  /** The authority, whose key is kept elsewhere later. */
+  /** The CA's directory, which the operator should move elsewhere. */
   Path authority() {
     return directory.resolve("ca");
   }
 
-  /** What the node called {@code name} gets. */
   Path node(String name) {
     return directory.resolve("nodes").resolve(name);
   }
 
-  /** What those get who ask the cluster. */
+  /** The directory for clients. */
   Path client() {
     return directory.resolve("client");
   }
@@ -55,7 +54,7 @@ record ClusterFiles(Path directory) {
         return names;
       }
     } catch (IOException e) {
-      // As if it were empty.
+      // An unreadable directory is reported like an empty one.
     }
     throw new CommandFailedException(
         ExitCode.FAILED,

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A cluster that is to be made.
+ * The plan of a new cluster.
  *
  * @param config equal on all nodes
  * @param nodes at least one
- * @param user whom the client's certificate names
+ * @param user the user name in the client certificate
  */
 record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
-  /** An authority is replaced only together with all certificates, so it lasts longer than any. */
+  /** Replacing the CA means replacing all certificates, so it outlasts them. */
   private static final int AUTHORITY_DAYS = 30 * 365;
 
   private static final String README =
@@ -33,7 +33,7 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
       """;
 
   /**
-   * Checks everything that can be wrong before anything is made.
+   * Validates all arguments before anything is written.
    *
    * @throws CommandFailedException (usage) when a name or an address cannot be used
    */
@@ -50,7 +50,7 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
     }
   }
 
-  /** A {@code refusal} of a setting, in the name of the option that the user has typed. */
+  /** Replaces the setting names in an error message with the options that the user typed. */
   private static String ofOptions(String refusal) {
     return refusal
         .replace(ClusterConfig.NAME.key() + ":", "--name:")
@@ -58,7 +58,7 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
         .replace(ClusterConfig.DATA_GROUPS.key() + ":", "--groups:");
   }
 
-  /** Writes all files and says what they are. */
+  /** Writes all files, and returns the instructions for the operator. */
   List<String> write(ClusterFiles files, int days, boolean force) {
     if (days < 1 || days > AUTHORITY_DAYS) {
       throw CommandFailedException.usage(

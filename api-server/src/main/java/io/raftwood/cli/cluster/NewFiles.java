@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Files that are written together, once all of them are known. */
+/** A batch of files that is written only after all of its contents are known. */
 final class NewFiles {
   private static final String OWNER_ALONE = "rw-------";
   private static final String ALL_READ = "rw-r--r--";
@@ -26,21 +26,20 @@ final class NewFiles {
   private final Map<Path, Content> contents = new LinkedHashMap<>();
   private final Set<Path> kept = new HashSet<>();
 
-  /** A file's text, and who may read it. */
   private record Content(String text, String permissions) {}
 
-  /** {@code text} in {@code file}. */
+  /** Adds a world-readable file. */
   void add(Path file, String text) {
     contents.put(file, new Content(text, ALL_READ));
   }
 
-  /** The key and then the certificate of {@code issued}: one that is there waits for both. */
+  /** Adds the key before the certificate; a running node reloads only once both are there. */
   void add(Path key, Path certificate, IssuedCertificate issued) {
     contents.put(key, new Content(PemFile.text(issued.key()), OWNER_ALONE));
     add(certificate, PemFile.text(issued.certificate()));
   }
 
-  /** Keeps what {@code file} holds as {@code file.old}, in place of what is kept there. */
+  /** Backs up {@code file} as {@code file.old} when writing, replacing an earlier backup. */
   void keepOld(Path file) {
     kept.add(file);
   }
@@ -58,7 +57,7 @@ final class NewFiles {
   }
 
   /**
-   * Makes {@code directory}, for its owner alone, if it is not there.
+   * Creates {@code directory}, accessible to its owner only, unless it exists.
    *
    * @throws CommandFailedException when it cannot be made
    */
@@ -79,7 +78,7 @@ final class NewFiles {
   }
 
   /**
-   * Writes them all. A reader sees the old file or the new one, never half of one.
+   * Writes all files, replacing each one atomically.
    *
    * @throws CommandFailedException when one cannot be written
    */
@@ -97,7 +96,7 @@ final class NewFiles {
         });
   }
 
-  /** A copy has the permissions of the file. */
+  /** The backup inherits the file's permissions, so a key stays private. */
   private static void keep(Path file) throws IOException {
     Path old = file.resolveSibling(file.getFileName() + ".old");
     Files.copy(file, old, StandardCopyOption.REPLACE_EXISTING);
@@ -108,7 +107,7 @@ final class NewFiles {
     Files.createDirectories(directory, asFileAttribute(fromString("rwx------")));
     Path part = directory.resolve(file.getFileName() + ".part");
     Files.deleteIfExists(part);
-    // Its permissions are there before the key is.
+    // Sets the permissions before a private key is written.
     Files.createFile(part, asFileAttribute(fromString(content.permissions())));
     Files.writeString(part, content.text());
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

@@ -65,7 +65,7 @@ final class NodeFile {
             onItsMachine(node));
   }
 
-  /** Where programs on the machine of {@code node} reach it without TLS. */
+  /** The node's plain HTTP endpoint on its own machine. */
   static Endpoint onItsMachine(InitialNode node) {
     Endpoint http = node.http();
     return Endpoint.isLoopback(http.host()) ? http : new Endpoint("127.0.0.1", http.port());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A node as the command line names it.
  *
  * @param node name and addresses
- * @param httpsPort 8443, and one more for each node before it on the same host; then the next free
+ * @param httpsPort 8443 plus the number of earlier nodes on the host, or the next free port
  * @param redisPort for TLS, counted in the same way; 0 = none
  */
 record PlannedNode(InitialNode node, int httpsPort, int redisPort) {
@@ -45,7 +45,7 @@ record PlannedNode(InitialNode node, int httpsPort, int redisPort) {
     }
     Set<Endpoint> taken = new HashSet<>();
     all.forEach(node -> taken.addAll(List.of(node.http(), node.raft())));
-    // Those that are there already get their ports again, so that no new one takes them.
+    // Assigns the existing nodes' ports again, so that no new node takes them.
     List<PlannedNode> planned = new ArrayList<>();
     for (InitialNode node : all) {
       String host = node.http().host();

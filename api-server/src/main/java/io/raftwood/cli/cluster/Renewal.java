@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Issues certificates anew, for the same names and addresses. */
+/** Certificate renewal, which keeps the names and addresses. */
 final class Renewal {
   private final ClusterFiles files;
   private final CertificateAuthority authority;
@@ -22,14 +22,14 @@ final class Renewal {
   private final NewFiles written = new NewFiles();
   private final List<String> lines = new ArrayList<>();
 
-  /** For the cluster in {@code files}, whose authority is there or {@code elsewhere}. */
+  /** The CA is in {@code files}, unless {@code elsewhere} names its directory. */
   Renewal(ClusterFiles files, Optional<Path> elsewhere, int days) {
     this.files = files;
     this.authority = Authority.load(files, elsewhere);
     this.validity = Authority.validity(authority, days);
   }
 
-  /** Those of the nodes called {@code names}. Writes all or none. */
+  /** Renews the named nodes' certificates. Writes nothing unless all can be issued. */
   List<String> nodes(List<String> names) {
     List<String> known = files.nodes();
     for (String name : names) {
@@ -46,7 +46,7 @@ final class Renewal {
     return lines;
   }
 
-  /** That of the client. */
+  /** Renews the client certificate. */
   List<String> client() {
     X509Certificate old = old(files.client(), ClusterFiles.CLIENT);
     String user =
@@ -71,7 +71,7 @@ final class Renewal {
     renew(directory, ClusterFiles.NODE_KEY, ClusterFiles.NODE, issued);
   }
 
-  /** The certificate in {@code directory}, whose owner trusts the authority. */
+  /** Reads the current certificate, after checking that its owner trusts this CA. */
   private X509Certificate old(Path directory, String name) {
     Path trusted = directory.resolve(ClusterFiles.AUTHORITY);
     if (!PemFile.certificates(trusted).contains(authority.own().certificate())) {

@@ -1,8 +1,7 @@
 /**
- * {@code raftwood cluster}: the directory with the certificates and configurations of a new
- * cluster.
+ * {@code raftwood cluster}: the generator of a new cluster's certificates and configuration files.
  *
- * <p>Belongs here: what stands in that directory, and how its files are written. Does not belong
- * here: requests to nodes, and how certificates are made ({@code tls}).
+ * <p>Belongs here: the directory layout, and how its files are written. Does not belong here:
+ * requests to nodes, and how certificates are made ({@code tls}).
  */
 package io.raftwood.cli.cluster;

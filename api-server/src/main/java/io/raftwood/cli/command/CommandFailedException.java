@@ -1,6 +1,6 @@
 package io.raftwood.cli.command;
 
-/** Ends a command with an exit code and a message for people. */
+/** A command failure, with its exit code and error message. */
 public final class CommandFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,17 +8,17 @@ public final class CommandFailedException extends RuntimeException {
   private final String token;
   private final String reason;
 
-  /** Ends with {@code exitCode} after {@code message} is printed; nothing is, if it is empty. */
+  /** An empty {@code message} is not printed. */
   public CommandFailedException(int exitCode, String message) {
     this(exitCode, "", message);
   }
 
-  /** As {@link #CommandFailedException(int, String)}, with what to do on a line of its own. */
+  /** A failure whose message is {@code reason}, followed by a line of {@code advice}. */
   public static CommandFailedException advised(int exitCode, String reason, String advice) {
     return new CommandFailedException(exitCode, "", reason, reason + "\n" + advice);
   }
 
-  /** Because a node refused with {@code Error: token}. */
+  /** A failure caused by a node's response with {@code Error: token}. */
   public CommandFailedException(int exitCode, String token, String message) {
     this(exitCode, token, message, message);
   }
@@ -35,7 +35,6 @@ public final class CommandFailedException extends RuntimeException {
     return new CommandFailedException(ExitCode.USAGE, message);
   }
 
-  /** What the process ends with. */
   public int exitCode() {
     return exitCode;
   }
@@ -45,7 +44,7 @@ public final class CommandFailedException extends RuntimeException {
     return token;
   }
 
-  /** The message without the advice what to do. */
+  /** The message without the advice. */
   public String reason() {
     return reason;
   }

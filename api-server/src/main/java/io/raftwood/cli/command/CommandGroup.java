@@ -4,9 +4,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that does nothing by itself: one of those below it is always wanted. */
+/** A command that only groups subcommands, one of which is required. */
 public abstract class CommandGroup implements Runnable {
-  /** Of this command; set before any of those below it runs. */
+  /** This command's model, injected before any subcommand runs. */
   @Spec protected CommandSpec spec;
 
   @Override

@@ -1,6 +1,6 @@
 package io.raftwood.cli.command;
 
-/** What the exit codes of commands mean. */
+/** The exit codes of commands. */
 public final class ExitCode {
   /** Done. */
   public static final int OK = 0;
@@ -11,10 +11,10 @@ public final class ExitCode {
   /** The command line is wrong: nothing was sent. */
   public static final int USAGE = 2;
 
-  /** No node answered, or none that has a quorum, or room on its disks: nothing was done. */
+  /** No node responded, or there is no quorum or no disk space: nothing was done. */
   public static final int UNAVAILABLE = 3;
 
-  /** The expected version was not met, or another change is under way: nothing was done. */
+  /** The expected version did not match, or another change is in progress: nothing was done. */
   public static final int CONFLICT = 5;
 
   /** A write may have taken effect. */

@@ -9,16 +9,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * The commands below another. Reading the options of one takes picocli many milliseconds of CPU in
- * a JVM that has just begun, so only that is made which the command line names; all of them if it
- * names none, for help and for what is misspelled.
+ * Lazily built subcommands. Building one costs picocli many milliseconds of CPU in a cold JVM, so
+ * only the one named on the command line is built. If none is named, all are, for the help and for
+ * spelling suggestions.
  */
 public final class LazySubcommands {
   private final CommandLine line;
   private final Map<String, Function<List<String>, Object>> made = new LinkedHashMap<>();
 
   /**
-   * Below {@code command}: those of its methods that are commands, for which its class says {@code
+   * Registers the {@code @Command} methods of {@code command}, whose class must set {@code
    * addMethodSubcommands = false}.
    */
   public LazySubcommands(Object command) {
@@ -28,13 +28,13 @@ public final class LazySubcommands {
     }
   }
 
-  /** Behind them one that has a class of its own, made of the words behind its name. */
+  /** Appends a subcommand, whose factory receives the arguments after its name. */
   public LazySubcommands with(String name, Function<List<String>, Object> command) {
     made.put(name, command);
     return this;
   }
 
-  /** The command with what {@code arguments} name, which are those behind its own name. */
+  /** Builds the command with the subcommand that the first of {@code arguments} names. */
   public CommandLine line(List<String> arguments) {
     if (!arguments.isEmpty() && made.containsKey(arguments.get(0))) {
       String name = arguments.get(0);

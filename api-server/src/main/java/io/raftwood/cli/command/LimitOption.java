@@ -3,7 +3,7 @@ package io.raftwood.cli.command;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How much of a listing is wanted. */
+/** {@code --limit} of the commands that list results. */
 public final class LimitOption {
   @Option(
       names = "--limit",
@@ -11,7 +11,7 @@ public final class LimitOption {
       description = "Maximum number of results (default: all).")
   private Optional<Long> limit = Optional.empty();
 
-  /** The most that is wanted: 1 or more. */
+  /** The limit, at least 1; {@code Long.MAX_VALUE} without the option. */
   public long most() {
     if (limit.isPresent() && limit.get() < 1) {
       throw CommandFailedException.usage("--limit: " + limit.get() + " is below 1");

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where bytes come from and go to. The streams are the caller's: nothing here closes them.
+ * A command's standard streams. The caller owns them: nothing here closes them.
  *
  * @param in standard input
  * @param out standard output, unbuffered
- * @param terminal whether {@code out} is one; asked at most once for each command
- * @param errTerminal whether standard error is one
+ * @param terminal whether {@code out} is a terminal; called at most once for each command
+ * @param errTerminal whether standard error is a terminal
  * @param several whether other results follow in {@code out}, so that a value needs a line end
  */
 public record StandardStreams(
@@ -26,23 +26,22 @@ public record StandardStreams(
     BooleanSupplier terminal,
     BooleanSupplier errTerminal,
     boolean several) {
-  /** For one command. */
+  /** Streams for a single command, whose result is the only one. */
   public StandardStreams(
       InputStream in, OutputStream out, BooleanSupplier terminal, BooleanSupplier errTerminal) {
     this(in, out, terminal, errTerminal, false);
   }
 
-  /** Those of this process. */
   public static StandardStreams ofProcess() {
     return new StandardStreams(
-        // By itself it looks for its position when asked for all bytes, and a pipe has none.
+        // FileInputStream.readAllBytes queries the file position, which fails on a pipe.
         new BufferedInputStream(new FileInputStream(FileDescriptor.in)),
         new FileOutputStream(FileDescriptor.out),
         () -> isTerminal(1),
         () -> isTerminal(2));
   }
 
-  /** The JDK knows only whether input and output both are one, and that only before JDK 22. */
+  /** Uses /proc: the JDK tells only if input and output are both terminals, and only before 22. */
   private static boolean isTerminal(int descriptor) {
     Path link = Path.of("/proc/self/fd/" + descriptor);
     if (!Files.isSymbolicLink(link)) {

@@ -1,5 +1,2 @@
-/**
- * What every command has, whatever it does: its place among the others, its standard streams, and
- * how it ends.
- */
+/** The base of all commands: subcommand groups, shared options, standard streams and exit codes. */
 package io.raftwood.cli.command;

@@ -22,10 +22,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code raftwood class-data}: runs a node for a moment ({@link TrainingRun}) and keeps what its
- * JVM made of the classes (an AppCDS archive, or from Java 25 on an AOT cache), so that later
- * starts need not do it again. The archive fits one JVM and one set of jars at one place: it is
- * made where the program is installed, and one that does not fit is ignored.
+ * {@code raftwood class-data}: runs a temporary node ({@link TrainingRun}) and saves its loaded
+ * classes (an AppCDS archive, or from Java 25 on an AOT cache) to speed up later starts. The
+ * archive is valid for one JVM and one class path, so it is made where the program is installed;
+ * the JVM ignores one that does not match.
  */
 @Command(
     name = "class-data",

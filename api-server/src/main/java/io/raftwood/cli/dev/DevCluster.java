@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 record DevCluster(List<DevNode> nodes, int groups) {
   private static final String HOST = "127.0.0.1";
 
-  /** What this command decides for each node; nobody else may, by flag or by variable. */
+  /** The settings that this command assigns, which no flag or variable may override. */
   private static final Set<Setting<?>> OWNED =
       Set.of(
           NodeConfig.NAME,
@@ -64,7 +64,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
     private static final int STEP = 100;
     private static final int PORT_MAX = 65_535;
 
-    /** The same a hundred ports further on, if there are so many. */
+    /** This shape with its ports 100 higher; empty if they would be out of range. */
     Optional<Shape> next() {
       int last = Math.max(httpPort, raftPort) + STEP + nodes;
       return last > PORT_MAX
@@ -110,7 +110,6 @@ record DevCluster(List<DevNode> nodes, int groups) {
             cluster.dataGroups()));
   }
 
-  /** Its shape, as {@link #plan} takes it. */
   Shape shape() {
     InitialNode first = nodes.get(0).node();
     return new Shape(nodes.size(), groups, first.http().port(), first.raft().port());
@@ -122,7 +121,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
-  /** The variables that would override what a node's file says; its process must not see them. */
+  /** The variables of {@link #OWNED}, which must be removed from a node's environment. */
   static Set<String> ownedVariables() {
     return OWNED.stream().map(Setting::variable).collect(Collectors.toSet());
   }
@@ -138,7 +137,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
     write(environment, flags, Map.of());
   }
 
-  /** As {@link #write(Map, List)}; {@code redisPorts} are those of the nodes; 0 = none. */
+  /** Like {@link #write(Map, List)}, with Redis ports by node name; 0 = none. */
   void write(Map<String, String> environment, List<String> flags, Map<String, Integer> redisPorts) {
     requireUsable(flags);
     Map<String, String> visible = new HashMap<>(environment);
@@ -155,7 +154,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
   }
 
   /**
-   * Looks at what all nodes are to have.
+   * Validates the settings that are given for all nodes.
    *
    * @param flags {@code key=value}
    * @throws ConfigException when one cannot be used
@@ -171,7 +170,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
     ConfigLoader.load(Optional.empty(), Map.of(), flags);
   }
 
-  /** Whether a node of it was ever started: until then its shape binds nobody. */
+  /** Whether any node was ever started; until then the shape may still change. */
   boolean hasBegun() {
     return nodes.stream()
         .anyMatch(node -> Files.exists(node.dataDir()) || Files.exists(node.logFile()));
@@ -204,7 +203,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
     return yaml.toString();
   }
 
-  /** Deletes what the nodes keep, and their files; nothing else in the directory is touched. */
+  /** Deletes the nodes' data, PID, log and configuration files, and nothing else. */
   void delete() {
     try {
       for (DevNode node : nodes) {

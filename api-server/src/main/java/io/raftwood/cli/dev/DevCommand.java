@@ -54,7 +54,7 @@ public final class DevCommand implements Runnable {
   private final CliContext context;
   private final NodeClient client = new NodeClient();
 
-  /** Of the nodes that have one, by name. */
+  /** Redis ports by node name, for the nodes that have one. */
   private Map<String, Integer> redisPorts = Map.of();
 
   @Spec private CommandSpec spec;
@@ -251,7 +251,7 @@ public final class DevCommand implements Runnable {
     return cluster;
   }
 
-  /** The ports of a cluster that has data are part of it. */
+  /** Suggests free ports. A cluster that has data cannot change its ports. */
   private String otherPorts(DevCluster.Shape wanted, boolean kept) {
     DevCluster.Shape free = DevProcesses.free(dir(), wanted);
     return (kept
@@ -305,7 +305,7 @@ public final class DevCommand implements Runnable {
                             .collect(Collectors.joining(", "))));
   }
 
-  /** Says so when a node ends or returns; ends itself when none is left. */
+  /** Reports nodes that exit or restart, and returns when none is running. */
   private void watch(DevCluster cluster) {
     List<DevNode> up = new ArrayList<>(cluster.nodes());
     while (true) {
@@ -404,7 +404,7 @@ public final class DevCommand implements Runnable {
     return spec.commandLine().getErr();
   }
 
-  /** Stops the nodes when this process is told to end, by Ctrl-C or SIGTERM. */
+  /** A shutdown hook that stops the nodes on Ctrl-C or SIGTERM. */
   private static final class StopOnExit {
     private final Thread hook;
     private volatile int exitCode = 130;
@@ -416,14 +416,14 @@ public final class DevCommand implements Runnable {
                 err.println("\nstopping " + Plural.of(nodes.size(), "node") + " ...");
                 DevProcesses.stop(nodes, STOP_TIMEOUT);
                 err.println("stopped");
-                // The JVM would say 130 or 143; after Ctrl-C everything went as it should.
+                // The JVM would exit with 130 or 143, but Ctrl-C is the normal way to stop.
                 Runtime.getRuntime().halt(exitCode);
               },
               "stop-dev-cluster");
       Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** From now on being told to end is the expected end. */
+    /** Makes a signal count as a successful exit from now on. */
     void ready() {
       exitCode = ExitCode.OK;
     }
@@ -432,7 +432,7 @@ public final class DevCommand implements Runnable {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException e) {
-        // The hook runs already and ends the process.
+        // The hook is already running and will halt the process.
         Pause.of(STOP_TIMEOUT.plus(STOP_TIMEOUT));
       }
     }

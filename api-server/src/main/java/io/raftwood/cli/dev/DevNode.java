@@ -15,22 +15,19 @@ record DevNode(InitialNode node, Path dir) {
     return node.name();
   }
 
-  /** Its configuration. */
   Path configFile() {
     return dir.resolve(name() + ".yaml");
   }
 
-  /** The number of its process. */
   Path pidFile() {
     return dir.resolve(name() + ".pid");
   }
 
-  /** What its process prints. */
+  /** The process's standard output and standard error. */
   Path logFile() {
     return dir.resolve(name() + ".log");
   }
 
-  /** All that the node keeps. */
   Path dataDir() {
     return dir.resolve(name());
   }

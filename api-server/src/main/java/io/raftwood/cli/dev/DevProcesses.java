@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The processes of a development cluster, known by their pid files. A pid counts only while the
- * process of that number was started with the node's configuration file: numbers are used again.
+ * The processes of a development cluster, tracked by PID files. Since PIDs are reused, one counts
+ * only if its command line has the node's configuration file.
  */
 final class DevProcesses {
   private static final Duration POLL = Duration.ofMillis(20);
@@ -29,7 +29,6 @@ final class DevProcesses {
 
   private final NodeLaunch launch;
 
-  /** Starts nodes as {@code launch} says. */
   DevProcesses(NodeLaunch launch) {
     this.launch = launch;
   }
@@ -51,7 +50,7 @@ final class DevProcesses {
       return process.info().commandLine().map(line -> line.contains(wanted)).orElse(false);
     }
     try {
-      // Empty for one that has ended and whose parent has not noticed.
+      // The command line of a zombie is empty.
       String line = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       return List.of(line.split("\0")).contains(wanted);
     } catch (IOException e) {
@@ -60,7 +59,7 @@ final class DevProcesses {
   }
 
   /**
-   * Refuses to go on when something else listens where a node of {@code nodes} will.
+   * Checks that the HTTP and Raft ports of {@code nodes} are free.
    *
    * @param advice what to do instead of stopping that process; empty = nothing
    * @throws CommandFailedException naming every port in use
@@ -85,7 +84,7 @@ final class DevProcesses {
     }
   }
 
-  /** Ports for {@code nodes} nodes that are free now: as {@code first}, or hundreds further on. */
+  /** The first shape whose ports are free, searching upward from {@code first} in steps of 100. */
   static DevCluster.Shape free(Path dir, DevCluster.Shape first) {
     DevCluster.Shape shape = first;
     while (shape.next().isPresent() && !areFree(DevCluster.plan(dir, shape).nodes())) {
@@ -100,7 +99,6 @@ final class DevProcesses {
         .allMatch(node -> isFree(node.http()) && isFree(node.raft()));
   }
 
-  /** Whether nothing listens there. */
   static boolean isFree(Endpoint endpoint) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // As the node does: connections in TIME_WAIT are no hindrance.
@@ -139,7 +137,7 @@ final class DevProcesses {
   }
 
   /**
-   * Stops the nodes' processes in order (SIGTERM to all, then waiting).
+   * Stops the nodes' processes gracefully (SIGTERM to all, then waiting).
    *
    * @return the names of those that did not end within {@code timeout} and were killed
    */

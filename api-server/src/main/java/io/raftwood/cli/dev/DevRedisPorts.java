@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which nodes of a development cluster get a port for clients of Redis. */
+/** The assignment of Redis ports to the nodes of a development cluster. */
 final class DevRedisPorts {
-  /** Redis' own. */
+  /** The default port of Redis. */
   private static final int USUAL = 6379;
 
   private DevRedisPorts() {}
 
-  /** The first node's: the one that is asked for, else the one of the last start. */
+  /** The first node's port: the requested one, else that of the last start, else the default. */
   static int first(Optional<Integer> asked, Optional<DevCluster> old) {
     asked.ifPresent(RedisConfig.PORT::require);
     return asked.or(() -> old.flatMap(DevRedisPorts::last)).orElse(USUAL);
   }
 
-  /** A port that was taken stands in no file; that there is to be none does. */
+  /** Reads the last start's base port. A file omits a port that was in use, and has 0 for none. */
   private static Optional<Integer> last(DevCluster cluster) {
     List<DevNode> nodes = cluster.nodes();
     for (int i = 0; i < nodes.size(); i++) {
@@ -41,7 +41,7 @@ final class DevRedisPorts {
     return Optional.empty();
   }
 
-  /** The nodes' ports from {@code first} on; tells {@code err} who does without. 0 = nobody. */
+  /** Assigns ports from {@code first} on (0 = none); reports those in use to {@code err}. */
   static Map<String, Integer> choose(DevCluster cluster, int first, PrintWriter err) {
     Map<String, Integer> chosen = new LinkedHashMap<>();
     if (first == 0) {

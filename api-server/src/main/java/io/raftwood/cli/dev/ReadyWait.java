@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts nodes and waits until each is ready and warm, or knows why it will not be. */
+/** Starts nodes and waits until each is ready and warmed up, or reports why it is not. */
 final class ReadyWait {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
@@ -31,7 +31,7 @@ final class ReadyWait {
   private final List<DevNode> ready = new ArrayList<>();
   private final long startedNanos = System.nanoTime();
 
-  /** A process that was started, and where its part of the log begins. */
+  /** A started process, and the offset in the log file at which its output begins. */
   private record Started(Optional<Process> process, long logStart) {}
 
   /** Reports to {@code progress}; in place when that is a terminal. */
@@ -75,7 +75,7 @@ final class ReadyWait {
     }
   }
 
-  /** Asks all that are pending once; what the first of them that is not ready said. */
+  /** Polls each pending node once; returns why the first unready one is not ready. */
   private String poll() {
     String reasons = "";
     for (DevNode node : List.copyOf(pending.keySet())) {
@@ -93,7 +93,7 @@ final class ReadyWait {
     return reasons;
   }
 
-  /** Just after its start a process has no command line yet to know it by. */
+  /** Also checks the child process, which has no command line to match just after its start. */
   private boolean ended(DevNode node) {
     boolean alive = pending.get(node).process().map(Process::isAlive).orElse(false);
     return !alive && DevProcesses.running(node).isEmpty();
@@ -107,7 +107,7 @@ final class ReadyWait {
       if (response.status() != 200) {
         return Optional.of(response.body().strip().replace("\n", "; "));
       }
-      // A node is ready while it warms up if no other is warm, as in every new cluster.
+      // In a new cluster nodes are ready while they warm up, so check the warm-up too.
       String checks = client.ask("GET", endpoint, "/readyz?verbose", ASK_TIMEOUT).body();
       return checks.lines().filter(line -> line.startsWith("[+]warm-up")).findFirst();
     } catch (IOException e) {
@@ -125,7 +125,7 @@ final class ReadyWait {
     progress.flush();
   }
 
-  /** What the start of the node that became ready last has cost; nothing if that is not known. */
+  /** The startup time and resource usage of the node that became ready last; empty if unknown. */
   private String cost() {
     Optional<ProcessHandle> process = DevProcesses.running(ready.get(ready.size() - 1));
     if (process.isEmpty()) {

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
- * Has a node do for a moment what nodes commonly do, so that its JVM can record it.
+ * A short, typical workload on a node, which its JVM records for the class data archive.
  *
- * <p>Where the JVM keeps profiles, there is a second node, and load. Of the two data groups each
- * node then leads one and follows in the other, and the first gets to know both sides.
+ * <p>If the JVM keeps profiles, there is a second node, and load. Each node then leads one of two
+ * data groups and follows in the other, so the recorded node runs the code of both roles.
  */
 final class TrainingRun implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration RESPONSE = Duration.ofSeconds(20);
 
-  /** What a node is commonly asked. */
+  /** Typical requests. */
   private static final List<NodeClient.Request> REQUESTS =
       List.of(
           NodeClient.Request.of("PUT", "/put?key=k&val=v"),
@@ -55,14 +55,14 @@ final class TrainingRun implements AutoCloseable {
   }
 
   /**
-   * Runs a node as {@code recorded} says, and if there is another, that as {@code other} says.
+   * Launches the first node with {@code recorded}, and a second one, if any, with {@code other}.
    *
    * @param load how long they are under load, if the JVM keeps profiles
    */
   void run(NodeLaunch recorded, NodeLaunch other, Duration load, PrintWriter err)
       throws IOException {
     DevNode first = cluster.nodes().get(0);
-    // Without a warm-up the compiler has its full priority, and learns more in the same time.
+    // Without a warm-up the JIT has full priority, and profiles more in the same time.
     cluster.write(
         Map.of(),
         List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true", "node.warm-up=0s"));
@@ -108,7 +108,7 @@ final class TrainingRun implements AutoCloseable {
     }
   }
 
-  /** Deletes what the nodes kept. */
+  /** Deletes the nodes' files. */
   @Override
   public void close() {
     cluster.delete();

@@ -7,7 +7,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
-/** What is said when a request on the cache was refused. */
+/** The error messages for rejected cache requests. */
 final class CacheRefusals implements ApiRefusals {
   private final ApiRefusals others = new KvRefusals();
 

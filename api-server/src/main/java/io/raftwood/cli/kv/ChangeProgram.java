@@ -11,27 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A program that runs once for each change, one after the other. It finds the change as an object
- * in its standard input, and the parts of it in variables.
+ * The program of {@code kv watch --exec}, run for one change at a time. It receives the change as
+ * JSON on standard input, and its fields in environment variables.
  */
 final class ChangeProgram {
   private static final String VARIABLES = "RAFTWOOD_CHANGE_";
 
-  /** Linux takes no variable of 128 KiB. */
+  /** Linux limits an environment variable to less than 128 KiB. */
   private static final int VARIABLE_BYTES_MAX = 64 << 10;
 
   private final String command;
 
-  /** A line for the shell. */
+  /** {@code command} is passed to {@code /bin/sh -c}. */
   ChangeProgram(String command) {
     this.command = command;
   }
 
   /**
-   * Runs it and waits for its end.
+   * Runs the program and waits for it to exit.
    *
-   * @throws CommandFailedException if it ends with another code than 0: then nobody knows whether
-   *     the change was dealt with
+   * @throws CommandFailedException if its exit code is not 0: the change may not have been handled
    */
   void run(WatchedLine change) {
     int exitCode;
@@ -62,7 +61,7 @@ final class ChangeProgram {
     try (OutputStream in = process.getOutputStream()) {
       in.write(Bytes.utf8(object).unsafeArray());
     } catch (IOException e) {
-      // It need not read it.
+      // The program need not read its standard input.
     }
   }
 
@@ -92,7 +91,7 @@ final class ChangeProgram {
     }
   }
 
-  /** What can stand in a variable. */
+  /** The bytes as text, if an environment variable can hold them. */
   private static Optional<String> text(Bytes bytes) {
     return bytes.length() > VARIABLE_BYTES_MAX
         ? Optional.empty()

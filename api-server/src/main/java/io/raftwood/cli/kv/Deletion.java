@@ -6,13 +6,13 @@ import io.raftwood.cli.command.ExitCode;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Deletes keys, one after another, and says what became of each. */
+/** The deletion of several keys in turn, with a result for each. */
 record Deletion(KvSession session) {
   /**
    * Deletes {@code keys} and prints their versions.
    *
    * @return the exit code: not found, if one of several was not there
-   * @throws CommandFailedException when one could not be deleted; those behind it were not tried
+   * @throws CommandFailedException when one could not be deleted; later keys were not tried
    */
   int of(List<Bytes> keys) {
     int exitCode = ExitCode.OK;

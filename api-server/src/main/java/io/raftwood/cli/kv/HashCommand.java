@@ -35,7 +35,6 @@ final class HashCommand extends RecordCommands {
     super(streams, new KvRefusals());
   }
 
-  /** The command with what {@code arguments} name below it. */
   CommandLine line(List<String> arguments) {
     return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(arguments), "incr");
   }

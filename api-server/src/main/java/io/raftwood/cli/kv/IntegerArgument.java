@@ -4,13 +4,11 @@ import io.raftwood.cli.command.CommandFailedException;
 import java.util.List;
 import picocli.CommandLine;
 
-/** Whole numbers as arguments; they may be negative, and so look like options. */
+/** Integer arguments, which look like options when they are negative. */
 final class IntegerArgument {
   private IntegerArgument() {}
 
-  /**
-   * Has those of the commands {@code names} that are below {@code line} take -5 for an argument.
-   */
+  /** Makes the subcommands {@code names} of {@code line} accept -5 as an argument. */
   static CommandLine mayBeNegativeIn(CommandLine line, String... names) {
     line.getSubcommands().entrySet().stream()
         .filter(below -> List.of(names).contains(below.getKey()))
@@ -19,7 +17,7 @@ final class IntegerArgument {
   }
 
   /**
-   * {@code name}, which is no misspelled option: those are not told apart from arguments any more.
+   * Returns {@code name}, unless it is a misspelled option that picocli passed as an argument.
    *
    * @throws CommandFailedException (usage) when it looks like one
    */
@@ -34,7 +32,7 @@ final class IntegerArgument {
   /**
    * {@code text} as a signed 64-bit number; {@code what} names it.
    *
-   * @throws CommandFailedException (usage) when it is none
+   * @throws CommandFailedException (usage) if it is malformed
    */
   static long of(String what, String text) {
     try {

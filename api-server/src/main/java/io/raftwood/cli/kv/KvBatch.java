@@ -51,7 +51,7 @@ final class KvBatch implements Callable<Integer> {
   private static final int LINES_MAX = 1000;
   private static final int PART_CHARACTERS = 1 << 20;
 
-  /** No request may be longer. */
+  /** The size limit of a request body. */
   private static final int LINE_BYTES_MAX = 1 << 25;
 
   private static final String KEY = "idempotency-key";
@@ -73,7 +73,7 @@ final class KvBatch implements Callable<Integer> {
   private final String key = WriteOptions.randomKey();
   private final StringBuilder part = new StringBuilder();
 
-  /** Where the lines of the part stand in the file: blank ones are not sent. */
+  /** The file's line numbers of the pending lines; blank lines are not sent. */
   private final List<Long> numbers = new ArrayList<>();
 
   private long done;
@@ -126,7 +126,7 @@ final class KvBatch implements Callable<Integer> {
     }
   }
 
-  /** The line with an idempotency key, unless it has one or is no call. */
+  /** Adds an idempotency key to the line, unless it has one or is an empty object. */
   private String keyed(String line, long number) {
     try {
       List<JsonMember> call = JsonObjectText.members(line);
@@ -140,7 +140,7 @@ final class KvBatch implements Callable<Integer> {
     }
   }
 
-  /** Also in base64, or misspelled: a key of ours would keep the node from refusing that. */
+  /** Also matches base64 and misspelled names: adding a key would hide them from the node. */
   private static boolean namesKey(String field) {
     return Guard.IDEMPOTENCY_KEY.isMeantBy(field.replaceFirst("64$", ""));
   }

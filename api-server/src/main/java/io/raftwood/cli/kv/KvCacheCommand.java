@@ -40,7 +40,6 @@ final class KvCacheCommand extends RecordCommands {
     super(streams, new CacheRefusals());
   }
 
-  /** The command with what {@code arguments} name below it. */
   CommandLine line(List<String> arguments) {
     return new LazySubcommands(this)
         .with("hash", more -> new CacheHashCommand(streams).line(more))

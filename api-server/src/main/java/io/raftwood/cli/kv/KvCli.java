@@ -59,7 +59,7 @@ public final class KvCli extends RecordCommands {
     super(streams, new KvRefusals());
   }
 
-  /** The command with those below it, to be added to a program. */
+  /** The command with its subcommands. */
   public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new KvCli(streams))
         .with("hash", arguments -> new HashCommand(streams).line(arguments))
@@ -152,7 +152,7 @@ public final class KvCli extends RecordCommands {
               description = "With --prefix: also delete Redis objects, such as hashes and lists.")
           boolean objects,
       @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
-    // picocli has null where there is none.
+    // picocli passes null for an empty list.
     List<String> keys = given == null ? List.of() : given;
     if (many.areGiven(options, !keys.isEmpty())) {
       return deleteAll(options, many, objects);

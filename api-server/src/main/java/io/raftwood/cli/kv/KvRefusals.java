@@ -8,7 +8,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.util.OptionalLong;
 
-/** What is said, and done by a reader, when a request on records was refused. */
+/** The error messages and exit codes for rejected requests on records. */
 final class KvRefusals implements ApiRefusals {
   @Override
   public CommandFailedException of(ApiRequest request, ApiResponse reply) {
@@ -33,7 +33,7 @@ final class KvRefusals implements ApiRefusals {
     }
   }
 
-  /** What it means that changes are no longer there, for {@code reason}. */
+  /** The failure of a watch that cannot resume, for {@code reason}. */
   static CommandFailedException gone(String reason) {
     String text =
         switch (reason) {
@@ -100,9 +100,7 @@ final class KvRefusals implements ApiRefusals {
     }
   }
 
-  /**
-   * How a node that does not know the parameter refuses a long or kept expiry, or an empty value.
-   */
+  /** Whether an older node has rejected a long TTL, {@code --keep-ttl} or an empty value. */
   private static boolean isUnknownToNode(ApiRequest request, ApiResponse reply) {
     return switch (reply.error()) {
       case "malformed-parameter:ttl" -> request.query().contains("ttl=" + StoreOptions.UNREAD_TTL);
@@ -111,7 +109,7 @@ final class KvRefusals implements ApiRefusals {
     };
   }
 
-  /** Of the request line the node says its limit itself. */
+  /** Adds the limit for a key; for the request line, the node's detail already states it. */
   private static String limit(String detail) {
     return detail.equals("key") ? "a key has 65536 bytes at most" : detail;
   }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One command: sends its requests and prints what comes of them. The methods return the exit code
- * and throw {@link CommandFailedException}. For one thread.
+ * The session of a {@code kv} command, which sends requests and prints results. The methods return
+ * the exit code and throw {@link CommandFailedException}. Not thread-safe.
  */
 final class KvSession {
   private final RequestFlags options;
@@ -32,7 +32,7 @@ final class KvSession {
     return new RecordRequest(call, record.parameters().apply(request), record.cells());
   }
 
-  /** The answer that is a success; says so if it is stale. */
+  /** Returns the successful response, and warns once about stale reads. */
   ApiResponse send(ApiRequest request) {
     return call.send(request);
   }
@@ -46,7 +46,7 @@ final class KvSession {
     call.warn(line);
   }
 
-  /** Prints a number that stands for itself. */
+  /** Prints a number as the command's only result. */
   int total(String name, long number) {
     return one(Cell.of(name, number));
   }
@@ -57,7 +57,7 @@ final class KvSession {
     return ExitCode.OK;
   }
 
-  /** A walk that prints what {@code toRow} makes of each record, page by page. */
+  /** A listing that prints each record as {@code toRow} formats it, page by page. */
   Listing listing(Function<ListedRecord, List<Cell>> toRow) {
     return new Listing(this::send, record -> call.row(toRow.apply(record)), call::end);
   }
@@ -71,7 +71,7 @@ final class KvSession {
     call.end();
   }
 
-  /** The whole number that {@code reply} consists of. */
+  /** Parses the body of {@code reply} as an integer. */
   static long whole(ApiResponse reply) {
     Bytes body = reply.body();
     try {

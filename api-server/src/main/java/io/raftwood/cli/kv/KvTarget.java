@@ -3,7 +3,7 @@ package io.raftwood.cli.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.Target;
 
-/** What requests on records are about. */
+/** The {@link Target}s of requests on records. */
 final class KvTarget {
   /** The cluster as a whole. */
   static final Target CLUSTER = new Target("the cluster", "raftwood kv stat", "raftwood kv stat");
@@ -55,9 +55,7 @@ final class KvTarget {
     return new Target("keys that begin with " + Target.quoted(prefix), list, list);
   }
 
-  /**
-   * All records of a table that begin with {@code prefix}; {@code what} they are, as people say.
-   */
+  /** A table's records that begin with {@code prefix}; {@code what} is their plural noun. */
   static Target recordsWith(String what, String table, Bytes prefix) {
     String stat = "raftwood kv stat " + table;
     String text = what + " of '" + table + "' that begin with " + Target.quoted(prefix);

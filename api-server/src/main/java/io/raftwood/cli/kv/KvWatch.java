@@ -157,7 +157,7 @@ final class KvWatch implements Callable<Integer> {
     }
   }
 
-  /** Takes one line; false = enough. */
+  /** Handles one line; returns false once the limit is reached. */
   private boolean take(WatchedLine line, CommandSession session, Optional<ChangeProgram> program) {
     if (line.operation().equals("gone")) {
       throw KvRefusals.gone(line.why().orElse(""));

@@ -44,7 +44,7 @@ final class ListOptions extends ReadOptions {
   @Mixin private LimitOption limit;
 
   /**
-   * Prints what is asked for: records of {@code table}, or keys, a row for each.
+   * Prints the selected records of {@code table}, or keys, or only their count.
    *
    * @param values whether values are wanted
    */
@@ -70,7 +70,7 @@ final class ListOptions extends ReadOptions {
     return ExitCode.OK;
   }
 
-  /** What all names begin with; may be empty. */
+  /** The value of {@code --prefix}; empty without it. */
   Bytes prefix() {
     return bounds().getOrDefault("prefix", Bytes.EMPTY);
   }

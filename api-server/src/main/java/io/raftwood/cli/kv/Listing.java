@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Walks the ranges of a sorted set page by page. Each page is a request of its own, so it may be
- * answered by another node than the last one.
+ * A paged listing of a sorted set's range. Each page is a request of its own, so it may be served
+ * by another node than the last one.
  *
- * @param sender sends a request and returns the answer with status 200
+ * @param sender sends a request and returns the response with status 200
  * @param sink takes the records
  * @param pageEnd runs after each page
  */
@@ -22,10 +22,10 @@ record Listing(
   /** Records in a page, at most. */
   static final int PAGE_MAX = 1000;
 
-  /** Records in a page of values, at most: they can be large, and the first should come soon. */
+  /** The page size with values, which can be large and would delay the first output. */
   static final int VALUE_PAGE_MAX = 100;
 
-  /** At most {@code limit} records of a sorted set's range from its place {@code first}. */
+  /** Lists at most {@code limit} records of the range, starting at offset {@code first}. */
   void range(ApiRequest request, long first, long limit) {
     long offset = first;
     long left = limit;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Deletes all records whose names begin alike, a page at a time. What comes into being meanwhile
- * may stay. Run again, it deletes what is left. For one thread.
+ * The deletion of all records with a prefix, a page at a time. Records created meanwhile may
+ * remain; running it again deletes them. Not thread-safe.
  */
 final class PrefixDeletion {
   private static final int PAGE = 500;
@@ -30,9 +30,9 @@ final class PrefixDeletion {
   private long deleted;
 
   /**
-   * Deletes what {@code selection} has.
+   * Deletes the records in {@code selection}.
    *
-   * @param call what deletes one record, as in a batch
+   * @param call the batch call that deletes one record
    * @param name the field of that call that names the record
    */
   PrefixDeletion(KvSession session, Selection selection, String call, String name) {
@@ -43,15 +43,15 @@ final class PrefixDeletion {
   }
 
   /**
-   * Says how many there are, asks for a yes on {@code in}, deletes them and prints their number.
+   * Counts the records, asks for confirmation on {@code in}, deletes them and prints the count.
    *
-   * @throws CommandFailedException when the answer is no, or one could not be deleted
+   * @throws CommandFailedException if the user declines, or a deletion fails
    */
   int run(PrefixOptions options, InputStream in) {
     return run(options, in, 0, () -> 0);
   }
 
-  /** The same, together with so many Redis {@code objects}, which {@code deletion} deletes. */
+  /** Also counts {@code objects} Redis objects, and runs {@code deletion} to delete them. */
   int run(PrefixOptions options, InputStream in, long objects, LongSupplier deletion) {
     long count = new SelectedPages(session::send, selection).count();
     String among = objects == 0 ? "" : ", among them " + Plural.of(objects, "Redis object");
@@ -80,7 +80,7 @@ final class PrefixDeletion {
     reply.body().toUtf8().lines().map(JSON::parseObject).forEach(this::count);
   }
 
-  /** Whatever was deleted by somebody else meanwhile is as it should be. */
+  /** Counts a deleted record; one that another client has deleted first is no error. */
   private void count(JSONObject response) {
     String error = response.getString("error");
     if (error == null) {

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options of the commands that delete: all records whose names begin alike, in place of one. */
+/** The options for deleting all records with a prefix instead of a single one. */
 final class PrefixOptions {
   @Option(
       names = "--prefix",
@@ -28,10 +28,10 @@ final class PrefixOptions {
   private boolean yes;
 
   /**
-   * Whether records are meant by what they begin with.
+   * Whether {@code --prefix} is given.
    *
-   * @param named whether a record is named, too
-   * @throws CommandFailedException (usage) when that is contradictory
+   * @param named whether a single record is named too
+   * @throws CommandFailedException (usage) if the options contradict each other
    */
   boolean areGiven(ChangeOptions options, boolean named) {
     if (prefix.isPresent() && named) {
@@ -43,13 +43,13 @@ final class PrefixOptions {
     return prefix.isPresent();
   }
 
-  /** The keys that are meant. */
+  /** The keys with the prefix. */
   Selection keys(ChangeOptions options) {
     Bytes start = start(options);
     return Selection.prefix(KvTarget.keysWith(start), Optional.empty(), start);
   }
 
-  /** The records of {@code table} that are meant; {@code what} they are, as people say. */
+  /** The records of {@code table} with the prefix; {@code what} is their plural noun. */
   Selection records(ChangeOptions options, String what, String table) {
     Bytes start = start(options);
     return Selection.prefix(KvTarget.recordsWith(what, table, start), Optional.of(table), start);
@@ -66,7 +66,7 @@ final class PrefixOptions {
   /**
    * Asks on {@code in} whether to delete {@code count} of {@code what}, unless there is no need.
    *
-   * @throws CommandFailedException when the answer is no
+   * @throws CommandFailedException if the user declines
    */
   void confirm(KvSession session, long count, String what, InputStream in) {
     if (yes || count == 0) {

@@ -9,7 +9,7 @@ import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.StandardStreams;
 import java.util.Optional;
 
-/** What the groups of commands below {@code raftwood kv} share. */
+/** The base class of {@code raftwood kv} and its command groups. */
 abstract class RecordCommands extends CommandGroup {
   static final String KEY = "KEY";
   static final String TABLE = "TABLE";

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads the elements of a Redis object page by page, as rows. For one thread. */
+/** Reads the elements of a Redis object page by page, as rows. Not thread-safe. */
 final class RedisElements {
   private static final int PAGE = 500;
 
@@ -32,7 +32,7 @@ final class RedisElements {
   List<List<Cell>> next() {
     RedisReply reply = keys.read(command());
     while (count > 1 && reply instanceof RedisReply.Error error && error.code().equals("ERR")) {
-      // The elements may be too long together for one reply.
+      // The page may be too large for one reply, so retry with a smaller one.
       count = Math.max(1, count / 10);
       reply = keys.read(command());
     }

@@ -67,7 +67,7 @@ record RedisKeys(Function<ApiRequest, ApiResponse> sender, int database) {
     return keys(json(request.withBody(line))).stream().findFirst();
   }
 
-  /** Hands {@code pages} the matching keys of {@code type}, or of all, as long as it wants more. */
+  /** Scans the matching keys of {@code type} (empty = any) until {@code pages} returns false. */
   void scan(Bytes pattern, String type, boolean details, Predicate<Page> pages) {
     ApiRequest request =
         ApiRequest.read("/redis/keys", KvTarget.CLUSTER)
@@ -90,7 +90,7 @@ record RedisKeys(Function<ApiRequest, ApiResponse> sender, int database) {
     return sum(pattern, type, List::size);
   }
 
-  /** Deletes the matching keys; how many there were. */
+  /** Deletes the matching keys and returns their number. */
   long deleteAll(Bytes pattern, String type) {
     return sum(pattern, type, this::delete);
   }

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells of the Redis objects that a command on records has passed over. If the node cannot say,
- * because it is older or the user may not read, the command ends as it would without.
+ * Hints about Redis objects that a command on records has skipped. They are omitted if the node
+ * cannot tell, because it is older or the user may not read.
  */
 record RedisRemarks(KvSession session) {
-  /** {@code failure}, with a message that says so if {@code key} is missing for being an object. */
+  /** Improves the message of a not-found {@code failure} if {@code key} is a Redis object. */
   CommandFailedException explained(CommandFailedException failure, Bytes key) {
     return failure.token().equals("not-found")
         ? whatIs(key)
@@ -23,7 +23,7 @@ record RedisRemarks(KvSession session) {
         : failure;
   }
 
-  /** What {@code key} is, if it is an object. */
+  /** A hint with the type of {@code key}, if it is a Redis object. */
   Optional<String> whatIs(Bytes key) {
     return quietly(() -> keys().describe(key))
         .filter(found -> !found.type().equals("string"))
@@ -37,7 +37,7 @@ record RedisRemarks(KvSession session) {
                         Target.argument(key)));
   }
 
-  /** After a listing. One step of a scan must do, however many objects there are. */
+  /** Warns that a listing may have skipped objects. Scans only one step, to bound the cost. */
   void notListed(Bytes prefix) {
     String option = prefix.isEmpty() ? "" : " --prefix " + Target.argument(prefix);
     Predicate<RedisKeys.Page> remark =
@@ -57,7 +57,7 @@ record RedisRemarks(KvSession session) {
         });
   }
 
-  /** After a deletion by prefix. */
+  /** Warns of the objects that a deletion by prefix has left. */
   void notDeleted(Bytes prefix) {
     quietly(() -> Optional.of(keys().count(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT)))
         .filter(count -> count > 0)

@@ -15,22 +15,21 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Asks for selected records page by page, in the order of their names. A cluster whose last node
- * still has to be upgraded does not know that order; there they come slot by slot, if a prefix is
- * all that selects them. For one thread.
+ * A pager over selected records, in name order. A cluster that is not fully upgraded lacks ordered
+ * scans; there a selection by prefix alone falls back to slot order. Not thread-safe.
  */
 final class SelectedPages {
-  /** What is said by nodes that do not know the order, or may not use it yet. */
+  /** The errors of nodes that lack ordered scans, or whose feature level forbids them. */
   private static final Set<String> NO_ORDER = Set.of("unknown-path", "level-too-low");
 
   private final Function<ApiRequest, ApiResponse> sender;
   private final Selection selection;
   private boolean ordered = true;
 
-  /** Where to go on; null behind the last page. */
+  /** The cursor of the next page; null after the last. */
   private String cursor = "";
 
-  /** Asks by {@code sender}, which returns the answer with status 200. */
+  /** {@code sender} sends a request and returns the successful response. */
   SelectedPages(Function<ApiRequest, ApiResponse> sender, Selection selection) {
     this.sender = sender;
     this.selection = selection;
@@ -55,7 +54,7 @@ final class SelectedPages {
     return listed;
   }
 
-  /** How many records there are, if no page was asked for. */
+  /** Counts the records. Call it before any page is fetched. */
   long count() {
     ApiRequest request = selection.inOrder().withField("count", "true");
     long count = 0;
@@ -70,7 +69,7 @@ final class SelectedPages {
     return count;
   }
 
-  /** The answer to {@code request} for what follows; empty if the cluster knows no order. */
+  /** Sends {@code request} with the cursor; empty if the cluster lacks ordered scans. */
   private Optional<JSONObject> inOrder(ApiRequest request) {
     if (!ordered) {
       return Optional.empty();

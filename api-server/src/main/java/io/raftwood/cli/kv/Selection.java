@@ -10,11 +10,11 @@ import java.util.function.UnaryOperator;
 /**
  * Keys, or the records of a table, chosen by their names.
  *
- * @param target what is said of them
+ * @param target their description in messages
  * @param table whose records; empty = keys
  * @param bounds those that were given of {@code prefix}, {@code from} and {@code to}
  * @param reverse whether the last name comes first
- * @param fresh says how fresh a read is to be
+ * @param fresh adds the read consistency to a request
  */
 record Selection(
     Target target,
@@ -27,7 +27,7 @@ record Selection(
     return new Selection(target, table, Map.of("prefix", prefix), false, request -> request);
   }
 
-  /** Asks for them in order. Their names stand in a form: a request line is too short for some. */
+  /** The ordered scan. The bounds go in a form body, as they may not fit in a request line. */
   ApiRequest inOrder() {
     ApiRequest request = fresh.apply(ApiRequest.read("/range", target));
     for (Map.Entry<String, Bytes> bound : bounds.entrySet()) {
@@ -39,12 +39,12 @@ record Selection(
     return reverse ? request.withField("reverse", "true") : request;
   }
 
-  /** Whether {@link #bySlot} can ask for them. */
+  /** Whether {@link #bySlot} can express this selection. */
   boolean hasPrefixOnly() {
     return !reverse && !bounds.containsKey("from") && !bounds.containsKey("to");
   }
 
-  /** Asks for them in no order of use. */
+  /** The scan in slot order. */
   ApiRequest bySlot() {
     ApiRequest request = fresh.apply(ApiRequest.read("/scan", target));
     if (bounds.containsKey("prefix")) {

@@ -44,7 +44,6 @@ final class SortedSetCommand extends RecordCommands {
     super(streams, new KvRefusals());
   }
 
-  /** The command with what {@code arguments} name below it. */
   CommandLine line(List<String> arguments) {
     return IntegerArgument.mayBeNegativeIn(
         new LazySubcommands(this).line(arguments), "add", "incr");

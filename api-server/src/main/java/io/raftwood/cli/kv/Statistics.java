@@ -15,17 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What every node counts, one after another. For one thread. */
+/** {@code raftwood kv stat}: the record counts of each node in turn. Not thread-safe. */
 final class Statistics {
   private final KvSession session;
   private boolean incomplete;
 
-  /** Asks and prints by {@code session}. */
   Statistics(KvSession session) {
     this.session = session;
   }
 
-  /** Prints the figures of {@code table}, or of everything; the exit code. */
+  /** Prints the statistics of {@code table}, or of everything, and returns the exit code. */
   int print(Optional<String> table, boolean tables) {
     if (table.isPresent() && tables) {
       throw CommandFailedException.usage("give either TABLE or --tables, not both");

@@ -9,10 +9,10 @@ import picocli.CommandLine.Option;
 
 /** Options of every command that stores a record. */
 final class StoreOptions extends ChangeOptions {
-  /** Stands in {@code ttl} when another parameter takes its place. */
+  /** An invalid {@code ttl}, which nodes ignore if they know the parameter that replaces it. */
   static final String UNREAD_TTL = "unread";
 
-  /** Above this {@code ttl} means never. */
+  /** The API treats a larger {@code ttl} as no expiry. */
   private static final long TTL_SECONDS_MAX = Duration.ofDays(30).toSeconds();
 
   @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
@@ -36,7 +36,7 @@ final class StoreOptions extends ChangeOptions {
         : inPlaceOfTtl(request.with("expires-in", seconds));
   }
 
-  /** An older node would store the record for ever: it is given a {@code ttl} that it refuses. */
+  /** Adds a {@code ttl} that an older node rejects, lest it store the record without expiry. */
   private static ApiRequest inPlaceOfTtl(ApiRequest request) {
     return request.with("ttl", UNREAD_TTL);
   }

@@ -2,14 +2,14 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.cli.command.CommandFailedException;
 
-/** Names of tables. */
+/** The validation of table names. */
 final class TableName {
   private TableName() {}
 
   /**
-   * {@code name}, which a node will accept.
+   * Returns {@code name} if it is valid.
    *
-   * @throws CommandFailedException (usage) when it will not
+   * @throws CommandFailedException (usage) otherwise
    */
   static String checked(String name) {
     if (!name.matches("[A-Za-z0-9_:.{}]{1,64}")) {

@@ -5,12 +5,12 @@ import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
 import java.time.Duration;
 
-/** Times after which records expire, as arguments. */
+/** The parser of time-to-live arguments. */
 final class TimeToLive {
-  /** What can be given. */
+  /** The accepted syntax, for the help. */
   static final String FORM = "30s, 5m, 12h, 7d; whole seconds, 1s or more";
 
-  /** What an option with such a time does. */
+  /** The help of {@code --ttl}. */
   static final String DESCRIPTION =
       "The record expires after this time: " + FORM + " (default: never).";
 

@@ -14,11 +14,11 @@ import java.util.Optional;
  * A line of {@code /watch}: a change, or a mark between changes.
  *
  * @param operation {@code put}, {@code del}, or the name of a mark
- * @param kind of what has changed
- * @param table where it is, if it is in one
+ * @param kind the kind of the changed record
+ * @param table the record's table, if any
  * @param key empty if all of the table has changed
  * @param value empty if it has none, or none was wanted
- * @param why why it went, or came
+ * @param why the reason for the change or mark
  * @param event of a Redis key
  * @param more whether the next change belongs to the same transaction
  */
@@ -34,12 +34,12 @@ record WatchedLine(
     Optional<Event> event,
     boolean more,
     Optional<String> cursor) {
-  /** The score of a sorted set's member is a number already. */
+  /** The kind whose values are decimal scores instead of base64. */
   private static final String SCORED = "zset";
 
   private static final String DELETED = "deleted";
 
-  /** What has happened to a Redis key of {@code type} in {@code database}. */
+  /** A keyspace event on a Redis key of {@code type} in {@code database}. */
   record Event(String name, String type, long database) {}
 
   /**
@@ -81,12 +81,12 @@ record WatchedLine(
     }
   }
 
-  /** Whether something has changed. */
+  /** Whether this is a change rather than a mark. */
   boolean isChange() {
     return operation.equals("put") || operation.equals("del");
   }
 
-  /** What there is to say, as cells of an object. */
+  /** The cells of the JSON output. */
   List<Cell> object() {
     List<Cell> cells = new ArrayList<>();
     cells.add(Cell.word("op", operation));

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What somebody probably meant who named a command that there is not. */
+/** "Did you mean" suggestions for an unknown command. */
 public final class CommandHints {
   private static final int SHOWN_MAX = 3;
   private static final int DISTANCE_MAX = 2;
 
-  /** What other stores and tools call it, where no command of ours has that name. */
+  /** Command names of other stores and tools, with their equivalents here. */
   private static final Map<String, List<String>> USUAL_WORDS =
       Map.ofEntries(
           Map.entry("start", List.of("dev --detach", "server --config FILE")),
@@ -49,7 +49,7 @@ public final class CommandHints {
 
   private CommandHints() {}
 
-  /** The wrong word and what to type instead, if {@code e} is about a command. */
+  /** The message with suggestions, if {@code e} is about an unknown command. */
   public static Optional<String> of(UnmatchedArgumentException e) {
     CommandLine at = e.getCommandLine();
     if (e.getUnmatched().isEmpty() || e.isUnknownOption() || at.getSubcommands().isEmpty()) {
@@ -75,7 +75,7 @@ public final class CommandHints {
     String here = at.getCommandSpec().qualifiedName();
     String program = at.getCommandSpec().root().name() + " ";
     if (here.equals(program + "kv set")) {
-      // Elsewhere "set" stores a value.
+      // In other stores "set" stores a value.
       return List.of(program + "kv put " + word);
     }
     List<String> near =
@@ -93,12 +93,12 @@ public final class CommandHints {
     return !usual.isEmpty() ? usual : !near.isEmpty() ? near : below(at, word);
   }
 
-  /** In a word of three letters one may be wrong. */
+  /** The tolerated edit distance: one for every three letters. */
   private static int most(String word) {
     return word.length() / 3;
   }
 
-  /** The commands called {@code word} that are nearest below {@code top}. */
+  /** The least deeply nested subcommands of {@code top} that are called {@code word}. */
   private static List<String> below(CommandLine top, String word) {
     List<CommandLine> level = List.of(top);
     while (!level.isEmpty()) {

@@ -9,7 +9,6 @@ final class HelpScreens {
 
   private final StringBuilder page = new StringBuilder();
 
-  /** Of {@code root} and all below it. */
   HelpScreens(CommandLine root) {
     page.append("# Commands: what `--help` prints\n\n")
         .append("Written by `raftwood man --screens` when a release is built.\n");
@@ -30,7 +29,6 @@ final class HelpScreens {
     }
   }
 
-  /** The page. */
   String markdown() {
     return page.toString();
   }

@@ -21,7 +21,7 @@ final class ManPage {
   private final CommandSpec spec;
   private final StringBuilder out = new StringBuilder();
 
-  /** Of {@code command}, which must have its parents. */
+  /** {@code command} must be attached to its parent commands. */
   ManPage(CommandLine command) {
     this.command = command;
     this.spec = command.getCommandSpec();
@@ -38,7 +38,6 @@ final class ManPage {
         .stream().filter(child -> !child.getCommandSpec().usageMessage().hidden()).toList();
   }
 
-  /** The page. */
   String roff() {
     out.setLength(0);
     UsageMessageSpec usage = spec.usageMessage();
@@ -91,7 +90,7 @@ final class ManPage {
     }
   }
 
-  /** Examples and exit codes: in columns, so as they stand. */
+  /** Writes examples and exit codes without filling, to keep their columns aligned. */
   private void footer(UsageMessageSpec usage) {
     if (usage.footer().length == 0) {
       return;
@@ -128,7 +127,7 @@ final class ManPage {
     return Help.Ansi.OFF.string(format.replace("%n", "\n").replace("%%", "%"));
   }
 
-  /** A leading dot or apostrophe would be a request, a backslash an escape, a minus a hyphen. */
+  /** In roff a leading dot or apostrophe is a request, a backslash an escape, a minus a hyphen. */
   private static String escape(String text) {
     String escaped = text.replace("\\", "\\e").replace("-", "\\-").replace("\"", "\\(dq");
     return escaped

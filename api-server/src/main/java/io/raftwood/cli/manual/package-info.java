@@ -1,2 +1,2 @@
-/** Help: manual pages, all help screens, and hints for what is misspelled. */
+/** Help: manual pages, help screens, and suggestions for misspelled commands. */
 package io.raftwood.cli.manual;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What commands need from outside.
+ * The external dependencies of commands.
  *
  * @param runner runs a node
  * @param launch how a node's process is started; asked for only when one is

@@ -32,7 +32,7 @@ public final class ConfigOptions {
               + " authentication.")
   private boolean insecure;
 
-  /** Loads what the options and {@code environment} say. */
+  /** Loads the configuration from the file, {@code environment} and the flags. */
   public LoadedConfig load(Map<String, String> environment) {
     List<String> all = new ArrayList<>(flags);
     if (insecure) {

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks nodes over HTTP. Thread-safe.
+ * A simple HTTP client for single nodes. Thread-safe.
  *
  * @param encryption for endpoints that speak TLS
  */
 public record NodeClient(Encryption encryption) {
-  /** Without a certificate; whom this machine trusts is trusted. */
+  /** A client without a certificate that uses the system's trust store. */
   public NodeClient() {
     this(Encryption.none());
   }
 
   /**
-   * An answer, whatever its status.
+   * A response, whatever its status.
    *
    * @param status the HTTP status
    * @param body as UTF-8
@@ -30,7 +30,7 @@ public record NodeClient(Encryption encryption) {
   public record Response(int status, String body, String error) {}
 
   /**
-   * What to ask.
+   * An HTTP request.
    *
    * @param path with the query
    * @param authorization the header, if any
@@ -47,7 +47,7 @@ public record NodeClient(Encryption encryption) {
    * Sends {@code method} without a body.
    *
    * @param endpoint as {@link NodeUrl} says
-   * @throws IOException when there is no answer within {@code timeout}
+   * @throws IOException when there is no response within {@code timeout}
    */
   public Response ask(String method, String endpoint, String path, Duration timeout)
       throws IOException {

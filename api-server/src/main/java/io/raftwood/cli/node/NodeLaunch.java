@@ -36,10 +36,10 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   }
 
   /**
-   * This program, with the flags that the launcher gives to {@code raftwood server}: those of this
-   * JVM that are not about heap and compiler, then heap and collector, which the launcher tells in
-   * RAFTWOOD_SERVER_FLAGS, then RAFTWOOD_JAVA_OPTS. Class data ({@code ClassDataCommand}) that this
-   * JVM uses is used.
+   * The launch of this program with the flags that the launcher gives {@code raftwood server}: this
+   * JVM's system properties, module options and class data ({@code ClassDataCommand}), then the
+   * heap and collector flags, which the launcher passes in RAFTWOOD_SERVER_FLAGS, then
+   * RAFTWOOD_JAVA_OPTS.
    */
   public static NodeLaunch ofThisProgram(Map<String, String> environment, Class<?> mainClass) {
     List<String> flags = new ArrayList<>();
@@ -67,21 +67,21 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   }
 
   /**
-   * Whether class data also keeps what the JVM learned about the methods: which are called often,
-   * and how. Then a node is soon as fast as one that has run for minutes.
+   * Whether class data also holds the JIT's method profiles, with which a new node is soon as fast
+   * as one that has run for minutes.
    */
   public static boolean keepsProfiles() {
     return Runtime.version().feature() >= PROFILES_SINCE;
   }
 
-  /** The same with more flags, which win. */
+  /** A copy with additional JVM flags, which take precedence. */
   public NodeLaunch with(List<String> more) {
     List<String> flags = new ArrayList<>(jvmFlags);
     flags.addAll(more);
     return new NodeLaunch(flags, classPath, mainClass);
   }
 
-  /** The same, but the JVM writes what class data is to be made of into {@code record}. */
+  /** A copy whose JVM writes the input of {@link #classDataCommand} to {@code record}. */
   public NodeLaunch recording(Path record) {
     List<String> flags = withoutClassData();
     flags.addAll(
@@ -95,8 +95,8 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
    * The command that makes class data of {@code record}, for this JVM, these flags and this class
    * path, and writes it into {@code file}; it prints only what went wrong.
    *
-   * <p>An archive of all classes rather than one on top of the JDK's: that one would lack each
-   * class as old as picocli's, and the code behind lambdas.
+   * <p>A static archive, since a dynamic one on top of the JDK's would omit old class file
+   * versions, such as picocli's, and the code behind lambdas.
    */
   public List<String> classDataCommand(Path record, Path file) {
     List<String> command = new ArrayList<>();
@@ -106,7 +106,7 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
         keepsProfiles()
             ? List.of("-XX:AOTMode=create", PROFILES_FILE + record, USE_PROFILES + file)
             : List.of("-Xshare:dump", "-XX:SharedClassListFile=" + record, USE_CLASS_DATA + file));
-    // It says of every class that it leaves out that it does.
+    // Otherwise the JVM warns about every class that it skips.
     command.add("-Xlog:all=off,all=error:stderr");
     command.addAll(List.of("-cp", classPath));
     return command;
@@ -119,14 +119,14 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   }
 
   /**
-   * The command line. In a session of its own where that can be had, so that Ctrl-C in the terminal
-   * reaches only us and the nodes are stopped in order, and so that detached ones outlive it.
+   * The command line of a node. It uses setsid if available, so that Ctrl-C reaches only this
+   * process, which stops the nodes gracefully, and so that detached nodes outlive the terminal.
    */
   public List<String> command(Path configFile) {
     return command(List.of("server", "--config", configFile.toString()));
   }
 
-  /** The same for other {@code arguments} of the program. */
+  /** Like {@link #command(Path)}, but with arbitrary {@code arguments}. */
   public List<String> command(List<String> arguments) {
     List<String> command = new ArrayList<>();
     if (SETSID.toFile().canExecute()) {
@@ -143,7 +143,7 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /** Absolute, and as the launcher has it for a node: else its class data would not fit. */
+  /** The absolute class path that the launcher gives a node; class data matches no other. */
   static String nodeClassPath(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())

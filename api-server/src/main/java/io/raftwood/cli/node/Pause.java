@@ -5,11 +5,10 @@ import io.raftwood.cli.command.ExitCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time between two looks at something that changes by itself. */
+/** The sleep between two polls. */
 public final class Pause {
   private Pause() {}
 
-  /** Waits for {@code time}. */
   public static void of(Duration time) {
     try {
       TimeUnit.NANOSECONDS.sleep(time.toNanos());

@@ -7,7 +7,6 @@ import java.util.List;
 public final class TextTable {
   private final List<List<String>> rows = new ArrayList<>();
 
-  /** With {@code titles} as its first row. */
   public TextTable(String... titles) {
     rows.add(List.of(titles));
   }

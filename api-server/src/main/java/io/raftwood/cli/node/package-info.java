@@ -1,2 +1,2 @@
-/** What commands share that start nodes or ask single ones. */
+/** Shared support for commands that launch nodes or query individual ones. */
 package io.raftwood.cli.node;

@@ -10,8 +10,8 @@ import java.util.Optional;
  * A named part of a result.
  *
  * @param name in JSON; in upper case the title of a column
- * @param bytes what it is, for {@link Output#raw}
- * @param text what it is, if it is no bytes: a JSON literal
+ * @param bytes the value for {@link Output#raw}
+ * @param text the value as a JSON literal; empty for a byte string
  */
 public record Cell(String name, Bytes bytes, Optional<String> text) {
   public static Cell of(String name, Bytes bytes) {
@@ -26,12 +26,12 @@ public record Cell(String name, Bytes bytes, Optional<String> text) {
     return literal(name, Boolean.toString(value));
   }
 
-  /** A word of a node's own, in printable ASCII without quotes: an id. */
+  /** A token from a node, such as an ID. It must be printable ASCII without quotes. */
   public static Cell word(String name, String word) {
     return new Cell(name, Bytes.utf8(word), Optional.of('"' + word + '"'));
   }
 
-  /** Nothing: there is no such figure. */
+  /** A missing value: null in JSON, otherwise a hyphen. */
   public static Cell none(String name) {
     return new Cell(name, Bytes.of('-'), Optional.of("null"));
   }
@@ -40,12 +40,11 @@ public record Cell(String name, Bytes bytes, Optional<String> text) {
     return new Cell(name, Bytes.utf8(text), Optional.of(text));
   }
 
-  /** The title of its column. */
   public String title() {
     return name.toUpperCase(Locale.ROOT);
   }
 
-  /** For people. */
+  /** The value as a table shows it. */
   public String shown() {
     return text.isPresent() ? bytes.toUtf8() : PrintableBytes.escaped(bytes);
   }

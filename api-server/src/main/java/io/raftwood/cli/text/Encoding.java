@@ -19,7 +19,7 @@ public enum Encoding {
   /** Text with backslashes, as tables show it: see {@link EscapedText}. */
   escaped;
 
-  /** What the JVM makes of bytes that are no text in the locale. */
+  /** The JVM's substitute for argument bytes that are invalid in the locale's charset. */
   private static final char REPLACEMENT = '\ufffd';
 
   /**
@@ -55,7 +55,7 @@ public enum Encoding {
         return Bytes.wrap(array);
       }
     } catch (CharacterCodingException e) {
-      // Half of a surrogate pair: no text either.
+      // An unpaired surrogate, which is reported below.
     }
     throw CommandFailedException.usage(
         "'"

@@ -14,7 +14,7 @@ final class EscapedText {
   private EscapedText() {}
 
   /**
-   * The bytes.
+   * Decodes {@code text}.
    *
    * @throws IllegalArgumentException when a backslash ends the text, or {@code \x} has no digits
    */

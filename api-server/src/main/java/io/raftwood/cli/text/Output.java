@@ -2,7 +2,7 @@ package io.raftwood.cli.text;
 
 /** How a result is printed. */
 public enum Output {
-  /** For people: columns with titles; what is no printable text as escapes. */
+  /** For people: titled columns, with unprintable bytes escaped. */
   table,
   /** For programs: an object for each record, each on a line. */
   json,

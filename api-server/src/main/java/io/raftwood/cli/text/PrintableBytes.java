@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Bytes as text. Every command needs it for its messages, so it does without streams and regular
- * expressions, which cost much CPU where they are used first.
+ * Printable forms of bytes. Every command needs them for messages, so this class avoids streams and
+ * regular expressions, whose first use costs much CPU.
  */
 public final class PrintableBytes {
-  /** What a shell takes as it is. */
+  /** The characters that need no quoting in a shell. */
   private static final String PLAIN =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.:/@%+=,-";
 
@@ -29,7 +29,7 @@ public final class PrintableBytes {
     }
   }
 
-  /** {@link #escaped(Bytes)} of what {@code text} is in UTF-8. */
+  /** Like {@link #escaped(Bytes)}, for the UTF-8 bytes of {@code text}. */
   public static String escaped(String text) {
     return escaped(Bytes.utf8(text));
   }
@@ -78,7 +78,7 @@ public final class PrintableBytes {
     }
   }
 
-  /** Not: control characters, those that turn the direction of writing, what is not assigned. */
+  /** False for control, format (such as bidi), separator, private and unassigned characters. */
   private static boolean printable(int point) {
     return switch (Character.getType(point)) {
       case Character.CONTROL,
@@ -96,7 +96,7 @@ public final class PrintableBytes {
     text.append(String.format("\\x%02x", unit & 0xff));
   }
 
-  /** As an argument of a shell, which {@code --encoding hex} may have to precede. */
+  /** The bytes as a shell argument; if not printable, in hex after {@code --encoding hex}. */
   public static String argument(Bytes bytes) {
     String text = utf8(bytes).orElse("-");
     boolean shown = !text.startsWith("-");

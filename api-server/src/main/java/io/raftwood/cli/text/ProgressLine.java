@@ -6,14 +6,14 @@ import java.util.function.Supplier;
 
 /**
  * The progress of a long command, on standard error. A terminal gets one line that is rewritten; a
- * log gets a line now and then, if that was asked for. For one thread.
+ * log gets a line now and then, if that was asked for. Not thread-safe.
  */
 public final class ProgressLine {
   private static final String START_OF_LINE = "\r\u001b[K";
   private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(200);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
-  /** For the option that sets {@code logged}. */
+  /** The help of the option that sets {@code logged}. */
   public static final String OPTION_HELP =
       "Print progress to standard error every 5 s, even if that is no terminal.";
 
@@ -25,7 +25,7 @@ public final class ProgressLine {
   /**
    * Writes to {@code err}.
    *
-   * @param terminal whether {@code err} is one
+   * @param terminal whether {@code err} is a terminal
    * @param logged whether progress is wanted even if it is not
    */
   public ProgressLine(PrintWriter err, boolean terminal, boolean logged) {

@@ -9,9 +9,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Prints results. Rows come one after another and may be without number, so a column of a table is
- * as wide as its kind usually needs, not as its widest cell. Methods throw {@link
- * CommandFailedException} when standard output takes no more. For one thread.
+ * The printer of results. Rows are streamed, so a table column has a fixed width for its type
+ * instead of that of its widest cell. Methods throw {@link CommandFailedException} if writing to
+ * standard output fails. Not thread-safe.
  */
 public final class Results {
   private static final int BUFFER_BYTES = 65_536;
@@ -27,7 +27,7 @@ public final class Results {
   /**
    * Prints to {@code out} as {@code form}.
    *
-   * @param lineEnds whether a value in raw form gets a line end, which is none of it
+   * @param lineEnds whether a newline is appended to a raw value
    */
   public Results(OutputStream out, Output form, boolean lineEnds) {
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
@@ -36,8 +36,8 @@ public final class Results {
   }
 
   /**
-   * The one result of a command, of which raw form shows {@code main} alone: bytes as they are,
-   * with a line end if that is wanted; a number always has one.
+   * Prints a command's single result. Raw output has only {@code main}, followed by a newline if
+   * {@code lineEnds} is set or the value is not a byte string.
    */
   public void one(List<Cell> row, Cell main) {
     if (form != Output.raw) {
@@ -51,7 +51,7 @@ public final class Results {
     flush();
   }
 
-  /** That there is nothing, of which raw form says nothing. */
+  /** Prints a result without a value; raw output is empty. */
   public void absent(List<Cell> row) {
     if (form != Output.raw) {
       row(row);
@@ -59,7 +59,7 @@ public final class Results {
     flush();
   }
 
-  /** One of any number of results, all with cells of the same names. */
+  /** Prints one of several rows, which must all have the same cell names. */
   public void row(List<Cell> row) {
     switch (form) {
       case table -> {
@@ -80,12 +80,12 @@ public final class Results {
     }
   }
 
-  /** Whether a row is an object, which need not have the cells of the one before. */
+  /** Whether rows are printed as JSON objects, which need not all have the same cells. */
   public boolean hasObjects() {
     return form == Output.json;
   }
 
-  /** A line of text, whatever the form. */
+  /** Prints a line of text in any output format. */
   public void line(String text) {
     write(Bytes.utf8(text));
     write(LINE_END);
@@ -102,7 +102,6 @@ public final class Results {
     return line.append('\n').toString();
   }
 
-  /** Has everything so far reach its reader. */
   public void flush() {
     try {
       out.flush();
@@ -121,7 +120,7 @@ public final class Results {
 
   private static CommandFailedException closed(IOException e) {
     String reason = String.valueOf(e.getMessage());
-    // A reader that has seen enough ("| head") is no news.
+    // A reader that closes the pipe early ("| head") needs no message.
     return new CommandFailedException(
         ExitCode.FAILED,
         reason.contains("Broken pipe") ? "" : "cannot write to standard output: " + reason);

@@ -34,7 +34,7 @@ record DatabaseChoice(int source, int target, boolean all) {
         : List.of(target);
   }
 
-  /** What tells this choice from others in a state file; empty without an option. */
+  /** The suffix that identifies this choice in a state file; empty for the default. */
   String description() {
     return all ? " all databases" : target == 0 ? "" : " to " + target;
   }

@@ -10,7 +10,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import java.util.regex.Pattern;
 
-/** Elements of objects as JSON objects, as {@link ItemLines} has records. Pure functions. */
+/** The export lines of Redis objects' elements; see {@link ItemLines}. Pure functions. */
 final class ElementLines {
   /** {@code kind} of an element. */
   static final String ELEMENT = "element";
@@ -43,7 +43,7 @@ final class ElementLines {
     return line.toString();
   }
 
-  /** JSON has no numbers for what is infinite. */
+  /** Writes infinities as strings, since JSON has no numbers for them. */
   private static String text(double score) {
     if (Double.isInfinite(score)) {
       return score > 0 ? "\"inf\"" : "\"-inf\"";
@@ -51,7 +51,7 @@ final class ElementLines {
     return Double.toString(score);
   }
 
-  /** The score that {@code text} says, as an element's value. */
+  /** Parses a score into an element's value. */
   static Bytes score(String text) {
     switch (text) {
       case "inf":

@@ -65,14 +65,13 @@ public final class ExportCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE")
   private String file;
 
-  /** Whether this process has written lines, which new views would not fit. */
+  /** Whether this process has written lines, which would be inconsistent with new views. */
   private boolean written;
 
   private ExportCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
-  /** The command, to be added to a program. */
   public static CommandLine line(StandardStreams streams) {
     return new CommandLine(new ExportCommand(streams));
   }
@@ -154,7 +153,7 @@ public final class ExportCommand implements Callable<Integer> {
       }
     }
 
-    /** From the first node that can be read to the end; another one goes on where one stopped. */
+    /** Exports a group. If a node fails, the next one resumes where it stopped. */
     private void group(ClusterSummary.Group group, ExportFile.ResumePoint from) throws IOException {
       Set<Long> revisions = new HashSet<>();
       source.read(

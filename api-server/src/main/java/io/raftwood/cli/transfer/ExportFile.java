@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where an export goes, and how far it is. A file has another name until it is whole, so what has
- * its own name is whole. For one thread.
+ * The output of an export, and its resume point. A file is written under a temporary name and
+ * renamed when it is complete. Not thread-safe.
  */
 final class ExportFile implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Of a position whose lines are in the file with the other name. */
+  /** Marks a saved position whose lines are in the temporary file. */
   private static final String BESIDE = "beside";
 
   private final OutputStream out;
@@ -36,19 +36,16 @@ final class ExportFile implements AutoCloseable {
   private long lines;
   private Optional<ResumePoint> last = Optional.empty();
 
-  /** A file, and what it is called before it is whole. */
+  /** The output file with its temporary name and its progress file. */
   private record Target(Path file, Path partial, TransferState state, FileChannel channel) {}
 
   /**
-   * Where to go on.
+   * The position from which an export resumes.
    *
-   * @param group which group
-   * @param family whose items
-   * @param after the place in them; empty = the beginning
-   * @param tree number and name of the tree that the place is in
+   * @param after the cursor within the family's items; empty = the beginning
+   * @param tree number and name of the tree that the cursor is in
    */
   record ResumePoint(String group, int family, Bytes after, Optional<Map.Entry<Long, Bytes>> tree) {
-    /** Of a whole group. */
     static ResumePoint beginning(String group) {
       return new ResumePoint(group, 1, Bytes.EMPTY, Optional.empty());
     }
@@ -62,21 +59,21 @@ final class ExportFile implements AutoCloseable {
     this.lines = begun.getLongValue("lines");
   }
 
-  /** To a stream, which is left open; nothing is kept. */
+  /** Writes to a stream, which is left open. Such an export cannot be resumed. */
   static ExportFile to(OutputStream stream) {
     return new ExportFile(stream, Optional.empty(), new JSONObject());
   }
 
   /**
-   * To {@code file}, which must not exist; behind what an earlier run has written of {@code
-   * cluster}, if it {@code resumes} and no group has split since.
+   * Writes to {@code file}, which must not exist. If {@code resumes}, it appends to an earlier
+   * run's output for {@code cluster}, unless a group has split since.
    */
   static ExportFile to(Path file, ClusterSummary cluster, boolean resumes) throws IOException {
     Path partial = file.resolveSibling(file.getFileName() + ".partial");
     TransferState state = new TransferState(file.resolveSibling(file.getFileName() + ".progress"));
     JSONObject begun = state.load();
     if (!begun.isEmpty() && !begun.containsKey(BESIDE) && Files.exists(file)) {
-      // A position without the mark is of a build that wrote under the name itself.
+      // Without the mark, an older build saved the position and wrote under the final name.
       Files.move(file, partial, StandardCopyOption.REPLACE_EXISTING);
     }
     if (Files.exists(file)) {
@@ -126,7 +123,6 @@ final class ExportFile implements AutoCloseable {
     return last.filter(place -> place.group().equals(group));
   }
 
-  /** Writes a line. */
   void line(String text) {
     try {
       byte[] line = (text + "\n").getBytes(StandardCharsets.UTF_8);
@@ -138,7 +134,7 @@ final class ExportFile implements AutoCloseable {
     }
   }
 
-  /** All lines up to {@code place} are written. */
+  /** Saves {@code place} as the resume point; all lines before it must have been written. */
   void reached(ClusterSummary cluster, ResumePoint place) {
     last = Optional.of(place);
     if (target.isEmpty()) {
@@ -166,12 +162,11 @@ final class ExportFile implements AutoCloseable {
     target.get().state.save(reached);
   }
 
-  /** Number of lines written. */
   long lines() {
     return lines;
   }
 
-  /** All is written. */
+  /** Syncs and renames the file, and deletes the progress file. */
   void done() throws IOException {
     out.flush();
     if (target.isPresent()) {
@@ -182,7 +177,7 @@ final class ExportFile implements AutoCloseable {
     }
   }
 
-  /** Leaves nothing if there is nothing to go on from. */
+  /** Deletes the temporary file unless there is a resume point. */
   @Override
   public void close() throws IOException {
     out.flush();

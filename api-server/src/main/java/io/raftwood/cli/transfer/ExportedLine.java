@@ -24,14 +24,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A line of an export, or one that somebody wrote like it. What it says is taken exactly, or
- * refused: methods throw {@link MalformedJsonException}, whose message says what is wrong.
+ * A parsed export line, which may also be hand-written. Its content is taken exactly or rejected:
+ * methods throw {@link MalformedJsonException} with the reason.
  */
 final class ExportedLine {
   private static final String BASE64_SUFFIX = "Base64";
   private static final int DIGITS_MAX = 64;
 
-  /** The members that a line of each kind may have; of others nothing is read. */
+  /** The members allowed in a line of each kind. */
   private static final Map<String, Set<String>> MEMBERS =
       Map.of(
           ItemLines.KEY,
@@ -73,12 +73,12 @@ final class ExportedLine {
     this.members = members;
   }
 
-  /** What an import has to do for the line {@code text}. */
+  /** Parses a line into the action that imports it. */
   static Consumer<ImportSink> read(String text) {
     return of(text).brought();
   }
 
-  /** The line {@code text}, whose members are known. */
+  /** Parses a line, and rejects unknown members. */
   static ExportedLine of(String text) {
     Map<String, JsonMember> members = JsonMember.byName(JsonObjectText.members(text));
     JsonMember kind = members.remove("kind");
@@ -94,7 +94,7 @@ final class ExportedLine {
 
   private Consumer<ImportSink> brought() {
     if (PASSED_OVER.contains(kind)) {
-      // The structure comes from the entries, and properties belong to nodes of another tree.
+      // An import rebuilds the structure from the entries, so the old nodes' properties are moot.
       return sink -> {};
     }
     if (kind.equals(ItemLines.TREE)) {
@@ -116,7 +116,7 @@ final class ExportedLine {
     return sink -> sink.record(database, item);
   }
 
-  /** A member that nobody reads may be one that was misspelled. */
+  /** Rejects unknown members, which may be misspelled ones. */
   private void requireKnown() {
     Set<String> known = MEMBERS.getOrDefault(kind, StreamLines.MEMBERS.get(kind));
     if (known == null) {
@@ -138,7 +138,6 @@ final class ExportedLine {
     }
   }
 
-  /** The Redis database that it belongs to. */
   int database() {
     return whole(ItemLines.DATABASE, 0, KvLimits.DATABASES - 1).orElse(0L).intValue();
   }
@@ -147,7 +146,7 @@ final class ExportedLine {
     return text("tree", 1, TreeLimits.TREE_ID_BYTES_MAX);
   }
 
-  /** The record that it is, unless it is of a tree. */
+  /** The line as a record; not for tree lines. */
   RecordItem record() {
     RecordId id = id();
     long version = whole("version", 1, KvLimits.VERSION_MAX).orElse(1L);
@@ -155,7 +154,7 @@ final class ExportedLine {
     return new RecordItem(id, version, 0, expires, value(id.kind()));
   }
 
-  /** The element of an object that it is. */
+  /** The line as an element of a Redis object. */
   ElementItem element() {
     if (StreamLines.MEMBERS.containsKey(kind)) {
       return partOfStream();
@@ -248,7 +247,7 @@ final class ExportedLine {
     return new MalformedJsonException("there is no " + name);
   }
 
-  /** The value of a member; none if it is not there or null. */
+  /** The text of a member; empty if it is missing or null. */
   private Optional<String> said(String name) {
     JsonMember member = members.get(name);
     if (member == null || member.kind() == JsonMember.Kind.NULL) {

@@ -16,20 +16,20 @@ import java.util.function.Consumer;
 
 /**
  * Imports the lines that {@code raftwood export} writes. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * CommandFailedException}. Not thread-safe.
  */
 final class FileImport {
-  /** A position is kept after so many lines: a run that goes on repeats no more. */
+  /** The checkpoint interval in lines, which is the most that a resumed run repeats. */
   private static final int STEP_LINES = 2000;
 
   private final ImportSink sink;
   private final TransferProgress pace;
   private final ImportPosition position;
 
-  /** Of all lines so far. */
+  /** The digest of all lines read so far. */
   private final MessageDigest read;
 
-  /** Up to here all lines are in. */
+  /** The number of lines known to be imported. */
   private long done;
 
   private long doneBytes;
@@ -46,9 +46,9 @@ final class FileImport {
   }
 
   /**
-   * Passes over the lines that an earlier run imported, if there was one.
+   * Skips the lines that an earlier run imported, if there was one.
    *
-   * @return false if {@code lines} begin otherwise than those did: they have to be read anew
+   * @return false if {@code lines} differ from those, and must be read again from the start
    */
   boolean passesOver(TextLines lines) {
     JSONObject begun = position.begun();
@@ -140,7 +140,7 @@ final class FileImport {
     sending(number, () -> line.accept(sink));
   }
 
-  /** What became of the lines before {@code number}. */
+  /** Describes the outcome of the lines before {@code number}. */
   private String before(long number) {
     if (number <= 1) {
       return "nothing was imported";
@@ -156,7 +156,7 @@ final class FileImport {
     sending(number, sink::flush);
   }
 
-  /** What the cluster refuses is said with the lines that it may be about. */
+  /** Runs {@code send}, and adds the affected line range to the message of a rejection. */
   private void sending(long number, Runnable send) {
     try {
       send.run();

@@ -13,20 +13,20 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Walks all listings of a hustdb in a fixed order: node by node the keys of each file and the
- * records of each hash and set, then each sorted set once. Two nodes hold each record: of two
- * versions the higher stays. For one thread.
+ * The import from hustdb. It reads the listings in a fixed order: per node the keys of each file,
+ * per node each hash and set, then each sorted set once. Two nodes hold each record, and the higher
+ * version wins. Not thread-safe.
  */
 final class HustdbImport {
-  /** Records of a page: values may be large, and the source holds all of them at once. */
+  /** The page size: values may be large, and the source holds a whole page in memory. */
   private static final int PAGE = 200;
 
-  /** Positions without anything to show that a file may have in a row. */
+  /** The longest run of hidden positions that is expected in a file. */
   private static final int HIDDEN_MAX = 10_000;
 
   private static final int PROBE = 1000;
 
-  /** The original refuses larger offsets. */
+  /** hustdb rejects larger offsets. */
   private static final long OFFSET_MAX = 1_000_000;
 
   private static final String KEYS_SEEN = "keysSeen";
@@ -47,14 +47,14 @@ final class HustdbImport {
   /**
    * A listing.
    *
-   * @param name of it in the state: unique, and the same in the next run
-   * @param uri of the listing without its window
-   * @param items what is in a page
+   * @param name identifies it in the state file: unique, and stable across runs
+   * @param uri without offset and size
+   * @param items converts a page to records
    */
   private record Listing(
       String name, String uri, Function<List<JSONObject>, List<RecordItem>> items) {}
 
-  /** Imports what the position does not say is in already. */
+  /** Imports everything after the saved position. */
   void run() {
     JSONObject begun = position.begun();
     long keysSeen = begun.getLongValue(KEYS_SEEN);
@@ -79,7 +79,7 @@ final class HustdbImport {
     position.done();
   }
 
-  /** In the order of their names. */
+  /** All listings, sorted by name. */
   private List<Listing> listings(List<HustdbSource.SourceStats> figures) {
     Map<String, Listing> all = new TreeMap<>();
     for (int peer = 0; peer < figures.size(); peer++) {
@@ -107,7 +107,7 @@ final class HustdbImport {
     return new Listing(String.format("2 peer %06d table %s", peer, table), uri, items);
   }
 
-  /** From {@code offset} to the first page without anything; keys seen so far. */
+  /** Imports a listing from {@code offset} to its end; returns the total of keys seen so far. */
   private long walk(Listing listing, long offset, long keysBefore) {
     long keys = keysBefore;
     int size = PAGE;
@@ -142,8 +142,8 @@ final class HustdbImport {
   }
 
   /**
-   * The original's files have positions that its listing hides: a page without anything is their
-   * end only if there is nothing for a good while behind it. Where to go on; negative at the end.
+   * The offset at which to continue after an empty page; negative at the end. hustdb's key listings
+   * hide some positions, so only a long run of empty pages marks the end of a file.
    */
   private long beyond(Listing listing, long offset) {
     long end = Math.min(offset + HIDDEN_MAX, OFFSET_MAX - PROBE);
@@ -168,7 +168,7 @@ final class HustdbImport {
     position.reached(reached);
   }
 
-  /** A listing of the original may have holes; its figures tell. */
+  /** Compares the key count with the statistics, since hustdb's listings may have gaps. */
   private static void check(List<HustdbSource.SourceStats> figures, long keysSeen) {
     long counted = figures.stream().mapToLong(HustdbSource.SourceStats::keys).sum();
     if (keysSeen < counted) {

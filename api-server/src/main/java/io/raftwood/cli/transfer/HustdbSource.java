@@ -27,8 +27,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * A running hustdb, or what speaks like one, through its own listings. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * A client of the listings of a running hustdb or compatible server. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
  */
 final class HustdbSource {
   private static final Target SOURCE =
@@ -36,12 +36,11 @@ final class HustdbSource {
 
   private final CommandSession session;
 
-  /** Asks whom {@code session} asks. */
   HustdbSource(CommandSession session) {
     this.session = session;
   }
 
-  /** A node of hustdb says 404 and no more, whatever is wrong. */
+  /** Reports the status and the request, since hustdb returns a bare 404 for every error. */
   static final class SourceRefusals implements ApiRefusals {
     @Override
     public CommandFailedException of(ApiRequest request, ApiResponse reply) {
@@ -54,7 +53,7 @@ final class HustdbSource {
   }
 
   /**
-   * The tables and figures of one node.
+   * The tables and key count of one node.
    *
    * @param keys number of its keys
    * @param tables letters of kinds ({@code H S Z}) by names, in byte order
@@ -79,7 +78,6 @@ final class HustdbSource {
     return Long.parseLong(text);
   }
 
-  /** What a node counts. */
   SourceStats figures(int peer) {
     JSONArray all = JSON.parseArray(text("/stat_all?peer=" + peer));
     long keys = 0;
@@ -95,7 +93,7 @@ final class HustdbSource {
     return new SourceStats(keys, tables);
   }
 
-  /** The elements of a page; {@code uri}: the listing without its window. */
+  /** Fetches a page of the listing {@code uri}, which has no offset and size yet. */
   List<JSONObject> page(String uri, long offset, int size) {
     String window = "&offset=" + offset + "&size=" + size + "&noval=false";
     return JSON.parseArray(text(uri + window)).toList(JSONObject.class);

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
           + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
-  /** The largest value, each byte of it written as six. */
+  /** Fits the largest value with every byte written as a six-character JSON escape. */
   private static final int LINE_BYTES_MAX = 7 * (32 << 20);
 
   private final StandardStreams streams;
@@ -90,7 +90,6 @@ public final class ImportCommand implements Callable<Integer> {
     this.streams = streams;
   }
 
-  /** The command, to be added to a program. */
   public static CommandLine line(StandardStreams streams, Map<String, String> environment) {
     return new CommandLine(new ImportCommand(streams, environment));
   }

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far an import is. A position belongs to one import: of this input, into this cluster, with
- * these options. Another import does not go on from it, and this one only while what it brought is
- * still there, so that nothing is left out in silence. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * The checkpoint of an import. It belongs to one input, cluster and set of options. An import
+ * resumes only from its own checkpoint, and only if a sample of the imported data (the witnesses)
+ * still exists, so that nothing is silently skipped. Methods throw {@link CommandFailedException}.
+ * Not thread-safe.
  */
 final class ImportPosition {
   private static final String WITNESSES = "witnesses";
@@ -27,11 +27,10 @@ final class ImportPosition {
   private final List<String> witnesses = new ArrayList<>();
 
   /**
-   * Kept in {@code state}, if anywhere.
+   * Saves checkpoints in {@code state}, if present.
    *
-   * @param session with the target
-   * @param sink takes what is imported there
-   * @param ofImport what is the same each time that this import is run
+   * @param session with the target cluster
+   * @param ofImport the properties that identify this import across runs
    */
   ImportPosition(
       CommandSession session,
@@ -44,7 +43,7 @@ final class ImportPosition {
     this.ofImport = ofImport;
   }
 
-  /** What an earlier run of this import has kept; empty if there is nothing to go on from. */
+  /** The checkpoint of an earlier run of this import; empty if there is none to resume from. */
   JSONObject begun() {
     JSONObject begun = state.map(TransferState::load).orElseGet(JSONObject::new);
     boolean same =
@@ -65,15 +64,15 @@ final class ImportPosition {
     return kept == null ? List.of() : kept;
   }
 
-  /** Says that what is kept does not count, since it is of {@code what}. */
+  /** Warns that the checkpoint is ignored because it belongs to {@code what}. */
   void beginAnew(String what) {
     session.warn("raftwood: " + file() + " belongs to " + what + ": importing from the beginning");
   }
 
   /**
-   * Goes on from {@code begun}.
+   * Resumes from {@code begun}, after verifying its witnesses.
    *
-   * @param done what need not be imported again, for people
+   * @param done describes the data that is skipped, for messages
    */
   void goOn(JSONObject begun, String done) {
     witnesses.addAll(witnesses(begun));
@@ -93,11 +92,11 @@ final class ImportPosition {
     return state.map(kept -> kept.file().toString()).orElse("");
   }
 
-  /** Keeps {@code position}, up to which all was brought. */
+  /** Saves {@code position}, up to which everything is imported. */
   void reached(JSONObject position) {
     sink.witness().filter(one -> !witnesses.contains(one)).ifPresent(witnesses::add);
     if (witnesses.size() > WITNESSES_MAX) {
-      // Every second one: what is left is spread over all that was brought.
+      // Drops every second witness, so that the rest stay spread over the imported data.
       for (int i = witnesses.size() - 2; i >= 0; i -= 2) {
         witnesses.remove(i);
       }
@@ -108,7 +107,7 @@ final class ImportPosition {
     state.ifPresent(kept -> kept.save(position));
   }
 
-  /** All is in. */
+  /** Deletes the checkpoint of the finished import. */
   void done() {
     state.ifPresent(TransferState::delete);
   }

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A call of a batch that asks for something that an import brought: whether it is still there tells
+ * A spot check (witness): a batch call that tests whether an imported item still exists, and so
  * whether the target is as the import left it.
  */
 final class ImportProbe {
   private static final int NAME_BYTES_MAX = 1024;
 
-  /** An admin may lack the role to read, and learns nothing then. */
+  /** Accepts 403 too: an admin may lack the read role, and then cannot check. */
   private static final Pattern CONFIRMED =
       Pattern.compile("\\{\"status\":(403|200(?!,\"error\")).*(?<!\"data\":null\\}\\})");
 
   private ImportProbe() {}
 
-  /** For a record; none if its name is too long to be kept. */
+  /** The probe for a record; empty if its name is too large for the state file. */
   static Optional<String> of(RecordId id) {
     if (id.name().length() > NAME_BYTES_MAX) {
       return Optional.empty();
@@ -39,7 +39,7 @@ final class ImportProbe {
     return Optional.of(line.toString());
   }
 
-  /** For an entry of a tree; none if its names are too long to be kept. */
+  /** The probe for a tree entry; empty if its key is too large for the state file. */
   static Optional<String> of(Bytes tree, Bytes key) {
     return key.length() > NAME_BYTES_MAX
         ? Optional.empty()
@@ -50,7 +50,7 @@ final class ImportProbe {
     return new JsonWriter().put("call", name);
   }
 
-  /** The first answer that does not confirm one of {@code witnesses}; none if all are there. */
+  /** The first response that does not confirm its witness; empty if all exist. */
   static Optional<String> denied(CommandSession session, List<String> witnesses) {
     ApiRequest request =
         ApiRequest.read("/batch", ClusterSummary.CLUSTER)

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends records and entries of trees to a cluster, some at a time; each call may be repeated. What
- * was given is there after {@link #flush}. Methods throw {@link
- * io.raftwood.cli.command.CommandFailedException}. For one thread.
+ * A buffer that sends records and tree entries to a cluster in idempotent batches. Everything added
+ * is stored after {@link #flush}. Methods throw {@link
+ * io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
 final class ImportSink {
   private static final int CALL_BYTES = 256 * 1024;
@@ -38,17 +38,13 @@ final class ImportSink {
   private long expired;
   private long refused;
 
-  /**
-   * Into the cluster behind {@code session}.
-   *
-   * @param overwrite whatever version is there
-   */
+  /** With {@code overwrite}, existing records are replaced whatever their version. */
   ImportSink(CommandSession session, boolean overwrite) {
     this.session = session;
     this.rule = overwrite ? "overwrite" : "newer";
   }
 
-  /** Takes a record; outside database 0 a key. HTTP cannot ask for a witness there. */
+  /** Adds a record. Outside database 0 it must be a key, which HTTP cannot probe as a witness. */
   void record(int database, RecordItem item) {
     if (item.expiryMillis() == 0 && database == 0) {
       witness = ImportProbe.of(item.id()).or(() -> witness);
@@ -56,7 +52,6 @@ final class ImportSink {
     add(new DatabaseItem(database, item.encode()).encode());
   }
 
-  /** Takes an element of an object. */
   void element(int database, ElementItem item) {
     add(new DatabaseItem(database, item.encode()).encode());
   }
@@ -69,7 +64,7 @@ final class ImportSink {
     }
   }
 
-  /** Makes a tree, unless it is there. */
+  /** Creates a tree, unless it exists. */
   void tree(Bytes name) {
     flush();
     session.send(
@@ -77,7 +72,7 @@ final class ImportSink {
             .withField("tree_id", name));
   }
 
-  /** Takes an entry; a key that is there keeps its value. */
+  /** Adds a tree entry; an existing key keeps its value. */
   void entry(Bytes ofTree, Bytes key, Bytes value) {
     if (!ofTree.equals(tree)) {
       sendEntries();
@@ -92,7 +87,6 @@ final class ImportSink {
     }
   }
 
-  /** Sends what was taken and not sent yet. */
   void flush() {
     sendRecords();
     sendEntries();
@@ -132,22 +126,22 @@ final class ImportSink {
     entryLines = 0;
   }
 
-  /** Tells whether one of the last records or entries is there; see {@link ImportProbe}. */
+  /** A probe for one of the latest records or entries; see {@link ImportProbe}. */
   Optional<String> witness() {
     return witness;
   }
 
-  /** An earlier run of the same import had so many records refused. */
+  /** Adds the number of records that were rejected in an earlier run. */
   void refusedBefore(long count) {
     refused += count;
   }
 
-  /** Records whose table, and elements whose name, stands for another kind. */
+  /** The number of items rejected because their table or key is of another kind. */
   long refused() {
     return refused;
   }
 
-  /** What became of all that was sent. */
+  /** A summary of the outcomes so far. */
   String counts() {
     return written + " written, " + kept + " kept as they were, " + expired + " expired";
   }

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Items as JSON objects, one on a line. Bytes that are not UTF-8 are base64, and their name says
- * so: {@code "value":"hello"}, but {@code "valueBase64":"/wA="}. For one thread.
+ * The export format: one JSON object per item and line. Bytes that are not UTF-8 are base64, and
+ * their name says so: {@code "value":"hello"}, but {@code "valueBase64":"/wA="}. Not thread-safe.
  */
 final class ItemLines {
   /** {@code kind} of a key. */
@@ -44,23 +44,23 @@ final class ItemLines {
   private final boolean structure;
   private final Map<Long, Bytes> names = new HashMap<>();
 
-  /** Lines with the nodes of trees and their properties, or without. */
+  /** With {@code structure}, tree nodes and their properties are exported too. */
   ItemLines(boolean structure) {
     this.structure = structure;
   }
 
-  /** The tree of that number is called {@code name}: known already when an export goes on. */
+  /** Sets the current tree's number and name, also when an export resumes. */
   void named(long tree, Bytes name) {
     names.clear();
     names.put(tree, name);
   }
 
-  /** The tree whose parts are being said, as number and name, if any. */
+  /** The number and name of the tree that is being exported, if any. */
   Optional<Map.Entry<Long, Bytes>> tree() {
     return names.entrySet().stream().findFirst();
   }
 
-  /** A record or an element, of any database. */
+  /** The line of an encoded record or element, of any database. */
   static String ofRecords(Bytes bytes) {
     DatabaseItem whole = DatabaseItem.decode(bytes);
     Bytes item = whole.item();
@@ -75,7 +75,6 @@ final class ItemLines {
     return database == 0 ? line : line.put(DATABASE, database);
   }
 
-  /** A record. */
   static String of(int database, RecordItem item) {
     RecordId id = item.id();
     JsonWriter line = begin(kind(id.kind()), database);
@@ -108,12 +107,12 @@ final class ItemLines {
     }
   }
 
-  /** What the name of such a record is called. */
+  /** The JSON member that holds the name of a record of {@code kind}. */
   static String name(RecordKind kind) {
     return kind == RecordKind.SORTED_SET_MEMBER ? MEMBER : kind(kind);
   }
 
-  /** A part of a tree; empty if it is not to be said. */
+  /** The line of a tree item; empty if the item is not exported. */
   Optional<String> of(TreeItem item) {
     if (item instanceof TreeItem.Tree tree) {
       named(tree.root().tree(), tree.id().name());

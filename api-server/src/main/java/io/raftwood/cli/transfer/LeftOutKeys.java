@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The keys that an import could not take: all in a file of JSON lines, and counted by reason. The
- * file is locked, which keeps a second import from the same position. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * The keys that an import had to skip, listed in a file of JSON lines, and counted by reason. The
+ * file is locked, which keeps a second import from using the same state file. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
  */
 final class LeftOutKeys implements AutoCloseable {
   private static final int SHOWN_BYTES = 60;
@@ -30,7 +30,7 @@ final class LeftOutKeys implements AutoCloseable {
   private final StringBuilder unwritten = new StringBuilder();
   private JSONObject reasons = new JSONObject();
 
-  /** Beside the file {@code state}. */
+  /** Opens and locks the list next to the file {@code state}. */
   LeftOutKeys(Path state) {
     file = state.resolveSibling(state.getFileName() + ".left-out");
     try {
@@ -49,7 +49,7 @@ final class LeftOutKeys implements AutoCloseable {
     return Plural.of(keys, "key");
   }
 
-  /** Goes back to what {@link #keepIn} has put into {@code position}; to nothing if it is empty. */
+  /** Rolls back to the state that {@link #keepIn} saved in {@code position}, which may be empty. */
   void goOn(JSONObject position) {
     reasons = position.isEmpty() ? new JSONObject() : position.getJSONObject("leftOut");
     try {

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a Redis is: {@code redis://user@host:6379/0}.
+ * The address of a Redis server: {@code redis://user@host:6379/0}.
  *
  * @param encrypted whether it speaks TLS
  */
@@ -55,7 +55,7 @@ record RedisAddress(boolean encrypted, Optional<String> user, String host, int p
     return parts.group(name) == null ? otherwise : Integer.parseInt(parts.group(name));
   }
 
-  /** Without the user: redis-cli takes a single word before the {@code @} for a password. */
+  /** Omits the user, since redis-cli takes a lone name before the {@code @} for a password. */
   @Override
   public String toString() {
     return (encrypted ? "rediss://" : "redis://") + host + ":" + port + "/" + database;

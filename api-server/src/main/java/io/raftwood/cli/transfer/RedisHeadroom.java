@@ -13,10 +13,10 @@ import java.util.function.ToLongFunction;
 /**
  * Keeps an import within the memory that its source has left. Requests and replies count against
  * Redis' {@code maxmemory}, so a long pipeline makes it evict keys, or refuse its writers. Methods
- * throw {@link CommandFailedException}. For one thread.
+ * throw {@link CommandFailedException}. Not thread-safe.
  */
 final class RedisHeadroom {
-  /** What a short reply takes, and the framing of its request. */
+  /** The allowance for a small reply and the framing of its request. */
   static final int COMMAND_BYTES = 64;
 
   /** Redis 7 makes a latency histogram for each command that it runs for the first time. */
@@ -25,13 +25,13 @@ final class RedisHeadroom {
   /** Kept free for the histograms of all commands of an import. */
   private static final int RESERVE_BYTES = 512 << 10;
 
-  /** The smallest budget: about this fits the buffers that a connection has anyway. */
+  /** The minimum budget, which about fits the buffers that a connection has anyway. */
   private static final int BUDGET_MIN = 16 << 10;
 
-  /** What these buffers can grow by under the smallest budget. */
+  /** How much a connection's buffers can grow under the minimum budget. */
   private static final int HEADROOM_MIN = 96 << 10;
 
-  /** The smallest budget where no key is at stake. */
+  /** The minimum budget if the source does not evict keys. */
   private static final int HARMLESS_BUDGET_MIN = 256 << 10;
 
   private static final String ADVICE =
@@ -44,7 +44,7 @@ final class RedisHeadroom {
   private final Set<Bytes> commandsRun = new HashSet<>();
   private RedisInfo facts;
 
-  /** For a source that has said {@code start}. */
+  /** {@code start} is the source's {@code INFO} at the beginning of the import. */
   RedisHeadroom(RedisSource source, RedisInfo start, boolean evictionAllowed) {
     this.source = source;
     this.evictionAllowed = evictionAllowed;
@@ -74,13 +74,13 @@ final class RedisHeadroom {
     }
   }
 
-  /** How many bytes may be under way at once. A quarter: allocations are rounded up. */
+  /** The bytes that may be in flight: a quarter of the headroom, as allocations are rounded up. */
   long budget() {
     long least = facts.evicts() ? BUDGET_MIN : HARMLESS_BUDGET_MIN;
     return Math.max(least, (facts.headroom() - RESERVE_BYTES) / 4);
   }
 
-  /** {@code all} in runs that each fit the budget, or have one item only. */
+  /** Splits {@code all} into batches that each fit the budget or have only one item. */
   <T> List<List<T>> split(List<T> all, ToLongFunction<T> bytesOf) {
     List<List<T>> runs = new ArrayList<>();
     long left = 0;
@@ -96,7 +96,7 @@ final class RedisHeadroom {
     return runs;
   }
 
-  /** The replies to {@code calls}. That long replies fit the budget is up to the caller. */
+  /** Pipelines {@code calls}. The caller must ensure that large replies fit the budget. */
   Iterator<RedisReply> pipeline(List<List<Bytes>> calls) {
     int known = commandsRun.size();
     calls.forEach(call -> commandsRun.add(call.get(0)));

@@ -17,18 +17,18 @@ import java.util.Set;
 
 /**
  * Copies the keys of a running Redis, one step of {@code SCAN} after the other. A key arrives as it
- * was at one moment, or not at all. Methods throw {@link CommandFailedException}. For one thread.
+ * was at one moment, or not at all. Methods throw {@link CommandFailedException}. Not thread-safe.
  */
 final class RedisImport {
   private static final int STEP_KEYS = 1000;
 
-  /** What a name has in a reply beside its bytes. */
+  /** The framing bytes of a name in a reply. */
   private static final int NAME_OVERHEAD = 16;
 
-  /** How often a key is read that changes meanwhile. */
+  /** The number of attempts to read a key that keeps changing. */
   private static final int ATTEMPTS = 3;
 
-  /** What an element takes here beside its bytes; Redis may keep one in two bytes. */
+  /** The memory overhead of an element in this process; Redis may store one in two bytes. */
   private static final int ELEMENT_OVERHEAD = 100;
 
   private final RedisSource source;
@@ -44,10 +44,10 @@ final class RedisImport {
   private final TargetKeys target;
   private final ImportSink sink;
 
-  /** When Redis shrinks its table, a step shows keys of the one before again. */
+  /** The previous step's keys, which SCAN repeats when Redis shrinks its hash table. */
   private Set<RedisReply> lastStep = Set.of();
 
-  /** The longest name so far, or what the first step takes it to be. */
+  /** The size of the longest name so far, or an initial guess. */
   private int nameBytes = 64;
 
   RedisImport(
@@ -71,10 +71,10 @@ final class RedisImport {
     this.sink = new ImportSink(session, overwrite);
   }
 
-  /** Imports what the position does not say is in already; what is missing then, for people. */
+  /** Imports everything after the saved position; returns descriptions of what is missing. */
   List<String> run() {
     if (before.isInCluster()) {
-      // Else a replica sends its readers to the master.
+      // Otherwise a replica redirects reads to its master.
       source.ask("READONLY");
     }
     if (before.hasOtherTime()) {
@@ -242,7 +242,7 @@ final class RedisImport {
   private void begin(List<RedisKey> keys) {
     position.underWay(keys);
     if (overwrite) {
-      // A string takes the place of what is there; elements would be added to it.
+      // A string replaces the existing key, but elements would be merged into it.
       target.remove(
           position.database(),
           keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name).toList());

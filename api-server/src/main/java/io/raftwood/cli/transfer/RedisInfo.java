@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a Redis says of itself in {@code INFO}, at one moment. */
+/** A parsed {@code INFO} reply of a Redis. */
 final class RedisInfo {
   private static final Pattern KEYS = Pattern.compile("keys=([1-9]\\d{0,17})");
   private static final Pattern EXPIRING = Pattern.compile("keys=\\d+,expires=[1-9]");
@@ -22,9 +22,9 @@ final class RedisInfo {
   private final long repliedMillis;
 
   /**
-   * Asks {@code source}.
+   * Sends {@code INFO} to {@code source}.
    *
-   * @throws CommandFailedException when it does not say, or is nothing to import from
+   * @throws CommandFailedException if that fails, or the server is a Sentinel or a Raftwood node
    */
   RedisInfo(RedisSource source) {
 
@@ -54,22 +54,22 @@ final class RedisInfo {
     return fields.getOrDefault(name, "");
   }
 
-  /** Is another after each start; empty if it does not say. */
+  /** An ID that changes at each restart of Redis; empty if it is not reported. */
   String runId() {
     return field("run_id");
   }
 
-  /** Its count of writes, which begins at 0 again whenever it saves. */
+  /** The write counter, which Redis resets whenever it saves. */
   String writes() {
     return field("rdb_changes_since_last_save");
   }
 
-  /** How many keys it has evicted since its start, of all databases. */
+  /** The keys that Redis has evicted since its start, in all databases. */
   long evictedKeys() {
     return number("evicted_keys");
   }
 
-  /** Bytes that it has left below its limit; negative above it, and without one very many. */
+  /** The free bytes below {@code maxmemory}: negative above it, and unbounded without one. */
   long headroom() {
     long limit = number("maxmemory");
     return limit == 0
@@ -77,7 +77,7 @@ final class RedisInfo {
         : limit - number("used_memory") + number("mem_not_counted_for_evict");
   }
 
-  /** Whether it evicts keys at its limit. A replica leaves that to its master. */
+  /** Whether Redis evicts keys at its limit. A replica leaves that to its master. */
   boolean evicts() {
     String policy = field("maxmemory_policy");
     boolean candidates =
@@ -87,7 +87,7 @@ final class RedisInfo {
     return candidates && number("maxmemory") > 0 && !field("role").equals("slave");
   }
 
-  /** 0 if it does not say. */
+  /** A numeric field; 0 if it is missing. */
   private long number(String name) {
     return field(name).matches("\\d{1,18}") ? Long.parseLong(field(name)) : 0;
   }
@@ -96,7 +96,7 @@ final class RedisInfo {
     return field("cluster_enabled").equals("1");
   }
 
-  /** Whether its clock is so far from this machine's that expiries mean something else. */
+  /** Whether the clock skew between Redis and this machine is enough to distort expiry times. */
   boolean hasOtherTime() {
     String micros = field("server_time_usec");
     long millis = micros.matches("\\d{1,18}") ? Long.parseLong(micros) / 1000 : askedMillis;
@@ -116,7 +116,7 @@ final class RedisInfo {
     return databases;
   }
 
-  /** Keys of the databases that are imported. */
+  /** The key count of the imported databases. */
   long keys(DatabaseChoice choice) {
     return databases().entrySet().stream()
         .filter(database -> choice.includes(database.getKey()))
@@ -124,7 +124,7 @@ final class RedisInfo {
         .sum();
   }
 
-  /** What an import of {@code choice} does not see, for people. */
+  /** Descriptions of the data that an import of {@code choice} does not cover. */
   List<String> gaps(DatabaseChoice choice) {
     List<String> gaps = new ArrayList<>();
     String advice =

@@ -9,27 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A key of the source, as it was when it was looked at.
+ * The type and size of a source key when it was inspected.
  *
  * @param type empty if it is a string
  * @param elements 1 if it is a string
- * @param bytes about how much it holds
+ * @param bytes its estimated size
  * @param budget how many bytes a reply may have
  */
 record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes, long budget) {
-  /**
-   * At most about so much is asked for at once: Redis holds all replies of a pipeline in its
-   * memory.
-   */
+  /** The approximate limit of a pipeline's replies, all of which Redis holds in memory. */
   static final int PIPELINE_BYTES = 4 << 20;
 
-  /** So many elements are asked for in one call, while Redis serves nobody else. */
+  /** The most elements per command, during which Redis serves no other client. */
   static final int PIECE_ELEMENTS = 1000;
 
-  /** What an element has in a reply beside what it has in memory: framing, a number as text. */
+  /** An element's extra bytes in a reply compared to memory: framing, numbers as text. */
   private static final int ELEMENT_REPLY_BYTES = 40;
 
-  /** About what Redis needs to answer a read of all of it, with its expiry. */
+  /** Estimates the memory that Redis needs to reply with the whole key and its expiry. */
   long readBytes() {
     return bytes
         + elements * ELEMENT_REPLY_BYTES
@@ -51,11 +48,11 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
   }
 
   /**
-   * What one call has read of a key.
+   * The part of a key that one command has read.
    *
    * @param expiryMillis 0 = never
    * @param cursor where the next piece begins
-   * @param values by element, as items have them; the value of a string stands at the empty name
+   * @param values by element, as items have them; the value of a string is under the empty name
    */
   record Piece(RedisKey key, long expiryMillis, String cursor, Map<Bytes, Bytes> values) {
     boolean isLast() {

@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far an import from Redis is: the database, the cursor of {@code SCAN}, the keys before it
- * that still wait, and what became of the others. An object is noted on disk before its first
- * element is sent, so the next run can tell a half of its own from a whole one of somebody else.
- * Methods throw {@link CommandFailedException}. For one thread.
+ * The checkpoint of a Redis import: the database, the {@code SCAN} cursor, the scanned keys that
+ * are still pending, and counts of the others. An object is noted on disk before its first element
+ * is sent, so the next run can tell its own partial object from another client's complete one.
+ * Methods throw {@link CommandFailedException}. Not thread-safe.
  */
 final class RedisPosition {
   private static final String INTO = "into";
@@ -61,9 +61,9 @@ final class RedisPosition {
   }
 
   /**
-   * Removes what an earlier run has left half done, and goes on behind it if that is right.
+   * Removes an earlier run's partial objects, and resumes from its checkpoint if that is valid.
    *
-   * @param what source and options: the same each time that this import is run
+   * @param what the source and options, which identify this import across runs
    */
   void begin(String what, RedisInfo source, TargetKeys target) {
     String cluster = ClusterSummary.ask(session).id();
@@ -105,7 +105,7 @@ final class RedisPosition {
       return Optional.of(
           state.file() + " belongs to another source, pattern, database or import mode");
     }
-    // Each process of Redis has its keys in another order.
+    // The scan order differs between Redis processes.
     if (source.runId().isEmpty() || !source.runId().equals(kept.getString(RUN))) {
       return Optional.of("Redis may have restarted, so its cursor is no longer valid");
     }
@@ -149,7 +149,7 @@ final class RedisPosition {
     return kept.getIntValue(DATABASE);
   }
 
-  /** No key of the present database is left, and {@code next} begins. */
+  /** Moves on to the database {@code next}, once the current one is finished. */
   void advanceTo(int next) {
     kept.put(DATABASE, next);
     kept.remove(CURSOR);
@@ -157,14 +157,14 @@ final class RedisPosition {
     save();
   }
 
-  /** Where {@code SCAN} goes on; empty at its end. */
+  /** The cursor of the next {@code SCAN}; empty after the last. */
   Optional<String> cursor() {
     return kept.containsKey(CURSOR)
         ? Optional.of(kept.getString(CURSOR)).filter(at -> !at.equals(RedisReads.FIRST_CURSOR))
         : Optional.of(RedisReads.FIRST_CURSOR);
   }
 
-  /** A step of {@code SCAN} has shown {@code names}. */
+  /** Records a step of {@code SCAN}, whose {@code names} become pending. */
   void scanned(String cursor, List<Bytes> names) {
     kept.put(CURSOR, cursor);
     waiting.addAll(names);
@@ -174,20 +174,20 @@ final class RedisPosition {
     return List.copyOf(waiting);
   }
 
-  /** Those that wait, and are somebody else's if the target has them. */
+  /** The pending keys not sent yet: if the target has one, another client wrote it. */
   List<Bytes> unsent() {
     Set<Bytes> sent = Set.copyOf(names(STRINGS));
     return waiting.stream().filter(name -> !sent.contains(name)).toList();
   }
 
-  /** Notes on disk that {@code keys} are being written, and no others. */
+  /** Notes on disk that exactly {@code keys} are in flight. */
   void underWay(List<RedisKey> keys) {
     put(STRINGS, keys.stream().filter(key -> key.type().isEmpty()).map(RedisKey::name));
     put(OBJECTS, keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name));
     save();
   }
 
-  /** Notes on disk that the keys of {@code pieces} are whole, and that nothing is under way. */
+  /** Notes on disk that the keys of {@code pieces} are complete, and that none is in flight. */
   void written(List<Piece> pieces) {
     pieces.forEach(piece -> settle(piece.key().name(), WRITTEN));
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
@@ -196,7 +196,7 @@ final class RedisPosition {
         .max(Comparator.comparingLong(RedisPosition::end))
         .ifPresent(piece -> witnesses.put(prefix + piece.key().name().toHex(), end(piece)));
     if (witnesses.size() > WITNESSES_MAX) {
-      // The first ones and the latest stay.
+      // Keeps the earliest and the latest witnesses.
       witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
     }
     underWay(List.of());
@@ -221,7 +221,7 @@ final class RedisPosition {
     leftOut.add(choice.all() ? database() : 0, name, why);
   }
 
-  /** The target has refused so many more items. */
+  /** Counts items that the target has rejected. */
   void refused(long items) {
     kept.put(REFUSED, kept.getLongValue(REFUSED) + items);
   }
@@ -237,7 +237,7 @@ final class RedisPosition {
     state.saveDurably(kept);
   }
 
-  /** Keys that are written, kept or gone. */
+  /** The number of keys that are written, kept or gone. */
   long done() {
     return Stream.of(WRITTEN, KEPT, GONE).mapToLong(kept::getLongValue).sum();
   }
@@ -252,7 +252,7 @@ final class RedisPosition {
     return Math.max(0, now.evictedKeys() - kept.getLongValue(EVICTED));
   }
 
-  /** What became of the keys, in all runs. */
+  /** A summary of the outcomes over all runs. */
   String counts() {
     return LeftOutKeys.counted(kept.getLongValue(WRITTEN))
         + " written, "
@@ -261,7 +261,7 @@ final class RedisPosition {
         + (leftOut.count() + " left out");
   }
 
-  /** What was seen and is not in, for people. */
+  /** Descriptions of the scanned data that was not imported. */
   List<String> gaps() {
     List<String> gaps = new ArrayList<>(leftOut.summary());
     if (kept.getLongValue(REFUSED) > 0) {
@@ -273,7 +273,7 @@ final class RedisPosition {
     return gaps;
   }
 
-  /** No key is left. */
+  /** Deletes the checkpoint of the finished import. */
   void end() {
     state.delete();
   }

@@ -25,19 +25,19 @@ import java.util.function.Predicate;
 /**
  * Reads keys of a Redis, many in each pipeline. A key that is missing from a result was reported to
  * the position as gone or left out; or else it has changed between two calls, and still waits
- * there. Methods throw {@link io.raftwood.cli.command.CommandFailedException}. For one thread.
+ * there. Methods throw {@link io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
 final class RedisReads {
-  /** Where a scan begins, and what Redis answers at its end. */
+  /** The cursor that starts a scan, and that Redis returns at its end. */
   static final String FIRST_CURSOR = "0";
 
   private static final long NO_EXPIRY = -1;
   private static final long ABSENT = -2;
 
-  /** What an element is taken to have if Redis does not say. */
+  /** The assumed size of an element if {@code MEMORY USAGE} is unavailable. */
   private static final int ELEMENT_BYTES = 16 << 10;
 
-  /** By so much the time that a key has left may go down while it is read. */
+  /** How much a key's TTL may decrease during a read and still count as unchanged. */
   private static final int READ_MILLIS_MAX = 100;
 
   private static final String LONG_VALUE = "a value or element is too long";
@@ -50,7 +50,7 @@ final class RedisReads {
   private final boolean fieldsExpire;
   private boolean refusesMulti;
 
-  /** How far the stream that is watched has been read. */
+  /** The read state of the watched stream. */
   private Optional<RedisStreamReads> stream = Optional.empty();
 
   RedisReads(
@@ -66,7 +66,7 @@ final class RedisReads {
     this.fieldsExpire = source.knows("HPTTL");
   }
 
-  /** Types and sizes. */
+  /** Fetches the types and sizes of {@code names}. */
   List<RedisKey> look(List<Bytes> names) {
     Map<Bytes, Optional<ObjectType>> types = types(names);
     List<List<Bytes>> calls = new ArrayList<>();
@@ -166,7 +166,7 @@ final class RedisReads {
     return withLastingFields(pieces);
   }
 
-  /** Empty if Redis refuses transactions. A full one does so also for those that only read. */
+  /** Empty if Redis rejects transactions, as it does even read-only ones when out of memory. */
   private Optional<List<Piece>> inTransactions(List<RedisKey> keys) {
     List<List<Bytes>> calls = new ArrayList<>();
     for (RedisKey key : keys) {
@@ -216,7 +216,7 @@ final class RedisReads {
     return before >= after && before - after <= (countsDown ? READ_MILLIS_MAX : 0);
   }
 
-  /** A string that is longer than a reply may be, in ranges. */
+  /** Reads a string that exceeds the reply budget in ranges. */
   Optional<Piece> inRanges(RedisKey key) {
     if (!watch(key)) {
       return Optional.empty();
@@ -236,13 +236,13 @@ final class RedisReads {
         : Optional.empty();
   }
 
-  /** From now on Redis notes whether {@code key} changes. */
+  /** Sends {@code WATCH} for {@code key}; returns whether it succeeded. */
   boolean watch(RedisKey key) {
     RedisReply reply = headroom.ask("WATCH", key.name());
     return !isRefused(key.name(), reply) && source.text(reply).equals("OK");
   }
 
-  /** A piece of the key that is watched. */
+  /** Reads the piece of the watched key at {@code cursor}. */
   Optional<Piece> at(RedisKey key, String cursor) {
     if (key.isStream()) {
       if (cursor.equals(FIRST_CURSOR)) {
@@ -255,7 +255,7 @@ final class RedisReads {
     return withLastingFields(piece.stream().toList()).stream().findFirst();
   }
 
-  /** Ends the watch; whether the key has stayed as it was. */
+  /** Ends the watch; returns whether the key is unchanged. */
   boolean endWatch() {
     source.text(headroom.ask("MULTI"));
     RedisReply done = headroom.ask("EXEC");
@@ -265,7 +265,7 @@ final class RedisReads {
   private Optional<Piece> piece(RedisKey key, String cursor, Iterator<RedisReply> replies) {
     RedisReply expiry = replies.next();
     RedisReply content = replies.next();
-    // Whether a key is gone, or just being made anew, is seen when it is looked at again.
+    // The next attempt finds out whether the key is gone or is being recreated.
     if (isRefused(key.name(), content)
         || content.equals(RedisReply.NIL)
         || source.number(expiry) == ABSENT) {
@@ -286,7 +286,7 @@ final class RedisReads {
 
   private long expiryMillis(long said) {
     long moment = said == NO_EXPIRY ? 0 : said + (saysMoments ? 0 : System.currentTimeMillis());
-    // The sum overflows for the last moments that there are.
+    // The sum overflows for expiry times near the maximum.
     return moment < 0 ? Long.MAX_VALUE : moment;
   }
 
@@ -364,7 +364,7 @@ final class RedisReads {
                         "has a score that is not a number: " + PrintableBytes.escaped(text))));
   }
 
-  /** Without hashes of which a field expires by itself: here it would stay for ever. */
+  /** Drops hashes with expiring fields, which would never expire in Raftwood. */
   private List<Piece> withLastingFields(List<Piece> pieces) {
     Iterator<RedisReply> replies =
         headroom.pipeline(

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSocket;
 
 /**
  * The connection to the Redis that is imported. Methods throw {@link CommandFailedException}; those
- * that take a reply do so if it is an error, or of another kind. For one thread.
+ * that take a reply throw if it is an error or has the wrong type. Not thread-safe.
  */
 final class RedisSource implements AutoCloseable {
   private final RedisAddress address;
@@ -29,7 +29,6 @@ final class RedisSource implements AutoCloseable {
   private RespCodec connection;
   private int selected;
 
-  /** Not connected yet. */
   RedisSource(RedisAddress address) {
     this.address = address;
   }
@@ -45,7 +44,7 @@ final class RedisSource implements AutoCloseable {
       socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutSeconds * 1000);
       Socket outer = tls.isPresent() ? encrypted(tls.get()) : socket;
       connection = new RespCodec(outer.getInputStream(), outer.getOutputStream());
-      // Any reply will do: the password goes only to what speaks the protocol.
+      // Any reply will do: the password is sent only to a server that speaks RESP.
       RedisReply first = connection.call(List.of(call("PING"))).get(0);
       if (first instanceof RedisReply.Error error && error.code().equals("DENIED")) {
         throw refusal(first);
@@ -84,7 +83,7 @@ final class RedisSource implements AutoCloseable {
   private void logIn(List<String> login) {
     Object[] arguments = Stream.concat(Stream.of("AUTH"), login.stream()).toArray();
     if (!login.isEmpty() && !ask(arguments).equals(RedisReply.OK)) {
-      // Not in its own words: an error may quote the call.
+      // Omits the server's error message, which may quote the password.
       throw failure("rejected the login: the user or password is wrong, or it requires none");
     }
   }
@@ -93,7 +92,7 @@ final class RedisSource implements AutoCloseable {
     return address;
   }
 
-  /** A call of these words: bytes as they are, all else as text. */
+  /** Builds a command. Arguments other than {@link Bytes} are converted to text. */
   static List<Bytes> call(Object... arguments) {
     return Stream.of(arguments)
         .map(argument -> argument instanceof Bytes bytes ? bytes : Bytes.utf8(argument.toString()))
@@ -104,7 +103,6 @@ final class RedisSource implements AutoCloseable {
     return pipeline(List.of(call(arguments))).next();
   }
 
-  /** The replies to calls that are sent together. */
   Iterator<RedisReply> pipeline(List<List<Bytes>> calls) {
     try {
       return connection.call(calls).iterator();
@@ -113,9 +111,7 @@ final class RedisSource implements AutoCloseable {
     }
   }
 
-  /**
-   * Whether it has {@code command}, which needs arguments. Versions do not tell: there are forks.
-   */
+  /** Probes for {@code command}, which must require arguments. Forks make versions unreliable. */
   boolean knows(String command) {
     return !(ask(command) instanceof RedisReply.Error error
         && error.message().startsWith("unknown command"));
@@ -153,7 +149,7 @@ final class RedisSource implements AutoCloseable {
         : failure("answers: " + PrintableBytes.escaped(error.code() + " " + error.message()));
   }
 
-  /** Says that this Redis does, or is, {@code what}. */
+  /** A failure whose message is this server's address followed by {@code what}. */
   CommandFailedException failure(String what) {
     return new CommandFailedException(ExitCode.FAILED, address + " " + what);
   }
@@ -170,7 +166,7 @@ final class RedisSource implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // Nothing was written there that could get lost.
+      // The import writes nothing to the source, so nothing is lost.
     }
   }
 }

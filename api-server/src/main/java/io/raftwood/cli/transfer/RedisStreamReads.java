@@ -18,17 +18,17 @@ import java.util.function.Function;
 /**
  * Reads one stream of a Redis, a call at a time. {@code WATCH} does not see what its consumers do
  * meanwhile. So a group's position is read before its pending entries: an entry may then be
- * delivered twice, but none is lost. For one thread.
+ * delivered twice, but none is lost. Not thread-safe.
  */
 final class RedisStreamReads {
-  /** What a pending entry has in a reply, at most. */
+  /** The maximum size of a pending entry in a reply. */
   private static final int PENDING_REPLY_BYTES = StreamPart.NAME_BYTES_MAX + 100;
 
   private final RedisSource source;
   private final RedisKey key;
   private final Deque<Step> steps = new ArrayDeque<>();
 
-  /** A call, and how the parts of its reply are understood, which may add further steps. */
+  /** A command and the parser of its reply, which may queue further steps. */
   private record Step(List<Bytes> call, Function<List<RedisReply>, List<StreamPart>> parts) {}
 
   RedisStreamReads(RedisSource source, RedisKey key) {
@@ -42,7 +42,7 @@ final class RedisStreamReads {
     return steps.isEmpty();
   }
 
-  /** What is to be asked next. */
+  /** The next command to send. */
   List<Bytes> call() {
     return steps.element().call();
   }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 /**
- * How an import gets into the server that it reads, and which keys it takes. Methods throw {@link
+ * An import's source options: credentials, TLS and key selection. Methods throw {@link
  * CommandFailedException} (usage).
  */
 final class SourceOptions {
@@ -128,13 +128,13 @@ final class SourceOptions {
     return evictionAllowed;
   }
 
-  /** As whom to ask a hustdb. */
+  /** The credentials for a hustdb source. */
   Identity identity() {
     return new Identity(
         user.map(name -> CredentialOptions.header(name, passwordOfUser())), Encryption.none());
   }
 
-  /** The words behind {@code AUTH}; none if nobody logs in. */
+  /** The arguments of {@code AUTH}; empty without credentials. */
   List<String> login(RedisAddress redis) {
     return redis
         .user()

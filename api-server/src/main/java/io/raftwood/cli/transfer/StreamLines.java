@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parts of streams as JSON objects, each of a kind of its own. Pure functions. */
+/** The export lines of streams, with one line kind for each kind of part. Pure functions. */
 final class StreamLines {
   private static final String PREFIX = "stream-";
 
@@ -88,7 +88,7 @@ final class StreamLines {
   /**
    * The part in a line whose {@code kind} is one of {@link #MEMBERS}.
    *
-   * @throws MalformedJsonException when it is none
+   * @throws MalformedJsonException if it is malformed
    */
   static StreamPart read(String kind, ExportedLine line) {
     try {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * Keys and objects of the cluster that is imported into, by name. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * CommandFailedException}. Not thread-safe.
  */
 final class TargetKeys {
   private static final int CALL_BYTES = 256 * 1024;
@@ -46,7 +46,7 @@ final class TargetKeys {
     return knownLevel;
   }
 
-  /** Older builds ignore the parameter {@code db}, and would remove keys of database 0. */
+  /** Checks the feature level: older builds ignore {@code db}, and would remove keys of db 0. */
   void requireDatabases() {
     int level = level();
     if (level < KvLimits.DATABASE_LEVEL) {
@@ -69,7 +69,7 @@ final class TargetKeys {
     return found;
   }
 
-  /** Once only: an attempt that arrives late must not remove what was imported since. */
+  /** Uses an idempotency key, so that a late attempt cannot remove what was imported since. */
   void remove(int database, List<Bytes> names) {
     inParts(
         names,

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * How far an export or import has come, in a file of its own that is replaced at each step and goes
- * with the last one. Methods throw {@link CommandFailedException}. For one thread.
+ * The checkpoint file of an export or import, replaced at each step and deleted at the end. Methods
+ * throw {@link CommandFailedException}. Not thread-safe.
  *
  * @param file where it is kept
  */
 record TransferState(Path file) {
-  /** What was kept; empty if nothing was. */
+  /** The saved state; empty if there is none. */
   JSONObject load() {
     if (!Files.exists(file)) {
       return new JSONObject();
@@ -36,12 +36,11 @@ record TransferState(Path file) {
     }
   }
 
-  /** Keeps {@code state}. */
   void save(JSONObject state) {
     save(state, false);
   }
 
-  /** The same, and a loss of power does not bring back an earlier one. */
+  /** Like {@link #save(JSONObject)}, but synced, so that it survives a power loss. */
   void saveDurably(JSONObject state) {
     save(state, true);
   }
@@ -68,7 +67,6 @@ record TransferState(Path file) {
     }
   }
 
-  /** All is done. */
   void delete() {
     try {
       Files.deleteIfExists(file);

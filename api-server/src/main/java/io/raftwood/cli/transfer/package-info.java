@@ -2,7 +2,7 @@
  * {@code raftwood export} and {@code raftwood import}: records and trees as JSON lines, and records
  * out of a running hustdb or Redis.
  *
- * <p>Belongs here: the form of the lines, positions to go on from, the walks over those servers.
- * Does not belong here: backup files ({@code cli.backup}).
+ * <p>Belongs here: the line format, checkpoints, and the scans of those servers. Does not belong
+ * here: backup files ({@code cli.backup}).
  */
 package io.raftwood.cli.transfer;

@@ -6,12 +6,12 @@ import io.raftwood.cli.client.ApiRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
-/** Cuts the lines of a file into bodies of {@code POST /dt/load}. For one thread. */
+/** Cuts the lines of a file into bodies of {@code POST /dt/load}. Not thread-safe. */
 final class LoadChunks {
-  /** A body ends behind the line that reaches this. */
+  /** A body ends after the line with which it reaches this size. */
   private static final int BODY_BYTES = 1 << 20;
 
-  /** The longest key and value, each of their bytes written as three. */
+  /** The largest key and value with every byte percent-encoded, plus the tab. */
   static final int LINE_MAX = 3 * (4096 + 1_048_576) + 1;
 
   private final TextLines lines;
@@ -19,10 +19,10 @@ final class LoadChunks {
   private final int linesMax;
 
   /**
-   * How lines are written.
+   * The syntax of the input lines.
    *
-   * @param plain as they are; else they are percent-encoded already
-   * @param value of plain lines without a tab
+   * @param plain whether they are plain text rather than percent-encoded
+   * @param value the value for plain lines without a tab
    */
   record LineSyntax(boolean plain, Bytes value) {}
 
@@ -33,13 +33,11 @@ final class LoadChunks {
    * @param lines number of its lines
    */
   record Chunk(Bytes body, long firstLine, int lines) {
-    /** The number of its last line. */
     long lastLine() {
       return firstLine + lines - 1;
     }
   }
 
-  /** Of {@code lines}, at most {@code linesMax} in a body. */
   LoadChunks(TextLines lines, LineSyntax form, int linesMax) {
     this.lines = lines;
     this.form = form;

@@ -3,7 +3,7 @@ package io.raftwood.cli.tree;
 import java.io.PrintWriter;
 import java.util.OptionalLong;
 
-/** How far a load is, on one line of a terminal that is written again and again. */
+/** The progress of {@code tree load}, shown on one terminal line. */
 final class LoadProgress {
   private static final String START_OF_LINE = "\r\u001b[K";
   private static final long PACE_NANOS = 200_000_000;
@@ -15,7 +15,7 @@ final class LoadProgress {
   private long last = begin - PACE_NANOS;
 
   /**
-   * Of a load that begins now.
+   * Starts the clock.
    *
    * @param shown whether {@code err} is a terminal
    * @param size of the file, if it is known
@@ -26,7 +26,7 @@ final class LoadProgress {
     this.size = size;
   }
 
-  /** So many lines, which are so many bytes of the file, are in the tree. */
+  /** Reports the total lines and bytes loaded so far. */
   void at(long lines, long bytes) {
     long now = System.nanoTime();
     if (shown && now - last >= PACE_NANOS) {
@@ -44,7 +44,7 @@ final class LoadProgress {
     }
   }
 
-  /** What is shown after {@code seconds}. */
+  /** The progress line after {@code seconds}. */
   static String text(long lines, long bytes, OptionalLong size, double seconds) {
     String text = lines + " lines, " + Math.round(lines / Math.max(seconds, 0.001)) + " lines/s";
     if (size.isEmpty() || size.getAsLong() < bytes || bytes == 0) {

@@ -7,9 +7,9 @@ import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints nodes, each behind its parent. For one thread. */
+/** Prints tree nodes in pre-order. Not thread-safe. */
 final class NodeDrawing {
-  /** Where keys end in a drawing. */
+  /** The length at which a drawing truncates keys. */
   private static final int KEY_MAX = 40;
 
   private final TreeNodeRequests calls;
@@ -17,18 +17,14 @@ final class NodeDrawing {
   private final boolean drawn;
   private int unopened;
 
-  /**
-   * Asks by {@code calls} and prints by {@code session}.
-   *
-   * @param drawn whether it is for people
-   */
+  /** Prints an indented drawing if {@code drawn}, and otherwise one row per tree node. */
   NodeDrawing(TreeNodeRequests calls, TreeSession session, boolean drawn) {
     this.calls = calls;
     this.session = session;
     this.drawn = drawn;
   }
 
-  /** Prints {@code node} and so many levels below it. */
+  /** Prints {@code node} and {@code depth} levels below it. */
   void draw(String node, int depth) {
     node(node, Optional.empty(), 0, depth);
     if (drawn && unopened > 0) {

@@ -60,7 +60,7 @@ public final class TreeCli extends EntryCommands {
     super(streams);
   }
 
-  /** The command with those below it, to be added to a program. */
+  /** The command with its subcommands. */
   public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new TreeCli(streams))
         .with("show", arguments -> new TreeShow(streams))

@@ -151,7 +151,7 @@ final class TreeLoad implements Callable<Integer> {
     return ApiRequest.write("/dt/" + call, TreeTarget.tree(name), key);
   }
 
-  /** Sends a part until it is known that it is loaded; the same key makes that safe. */
+  /** Sends a part. Its idempotency key makes retries safe. */
   private JSONObject send(TreeSession session, Bytes name, LoadChunks.Chunk chunk, String key) {
     ApiRequest request =
         write("load", name, key + "-" + chunk.firstLine())
@@ -183,7 +183,7 @@ final class TreeLoad implements Callable<Integer> {
     boolean unknown = e.exitCode() == ExitCode.UNKNOWN;
     String maybe =
         unknown ? ", " + lines(chunk.firstLine(), chunk.lastLine(), "may be", "may be") : "";
-    // Another advice than for one request, which has to be repeated under its key.
+    // Replaces the advice for a single request, which is to retry with its idempotency key.
     return new CommandFailedException(
         e.exitCode(), e.reason() + "\n" + done + maybe + "; load the file again to complete it");
   }
@@ -198,7 +198,7 @@ final class TreeLoad implements Callable<Integer> {
         : "lines " + first + " to " + last + " " + many;
   }
 
-  /** What is wrong with a line, by its number in the file. */
+  /** The node's error for a malformed line, with the line's number in the file. */
   private static Optional<String> malformed(CommandFailedException e, long before) {
     Matcher line = LINE.matcher(e.getMessage());
     return e.token().equals(TreeRefusals.MALFORMED_LINE) && line.matches()

@@ -13,12 +13,10 @@ import java.util.Optional;
 /**
  * The low-level calls on the nodes of one tree.
  *
- * @param session sends
- * @param options how fresh
+ * @param options the read consistency
  * @param tree the tree's name
  */
 record TreeNodeRequests(TreeSession session, ReadOptions options, Bytes tree) {
-  /** What everything here is about. */
   Target target() {
     return TreeTarget.tree(tree);
   }
@@ -28,7 +26,7 @@ record TreeNodeRequests(TreeSession session, ReadOptions options, Bytes tree) {
     return session.send(ofTree("getroot")).getString("data");
   }
 
-  /** The tree's figures. */
+  /** The tree's root, height, and numbers of entries and tree nodes. */
   JSONObject info() {
     return session.send(ofTree("info")).getJSONObject("data");
   }
@@ -39,7 +37,6 @@ record TreeNodeRequests(TreeSession session, ReadOptions options, Bytes tree) {
     return ids.toList(String.class);
   }
 
-  /** A property. */
   Optional<String> property(String node, String name) {
     ApiRequest request = ofNode("getmetaprop", node).withField("prop_name", name);
     return Optional.ofNullable(session.send(request).getString("data"));

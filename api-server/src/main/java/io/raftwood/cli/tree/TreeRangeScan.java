@@ -8,7 +8,7 @@ import io.raftwood.cli.text.Cell;
 import java.util.List;
 
 /**
- * Prints a range page by page. Each page is a request of its own, so it may be answered by another
+ * Prints a range page by page. Each page is a request of its own, so it may be served by another
  * node than the last one.
  *
  * @param session sends and prints
@@ -18,7 +18,7 @@ import java.util.List;
 record TreeRangeScan(TreeSession session, ApiRequest request, boolean encoded) {
   private static final int PAGE_MAX = 1000;
 
-  /** Prints at most {@code limit} entries behind {@code from}; empty = the end of the order. */
+  /** Prints at most {@code limit} entries after {@code from}; empty = from the start. */
   void run(Bytes from, long limit) {
     long left = limit;
     Bytes last = from;

@@ -10,12 +10,12 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
-/** What is said, and done by a reader, when a request on trees was refused. */
+/** The error messages and exit codes for rejected requests on trees. */
 final class TreeRefusals implements ApiRefusals {
-  /** The {@code Error} of a node that is not there. */
+  /** The {@code Error} for a tree node that does not exist. */
   static final String NO_SUCH_NODE = "no-such-node";
 
-  /** The {@code Error} of a load with a line that is none. The message is then the node's. */
+  /** The {@code Error} for a malformed line in a load. The server's message is passed on. */
   static final String MALFORMED_LINE = "malformed-line";
 
   private static final String PREFIX = "bad request: ";
@@ -68,7 +68,7 @@ final class TreeRefusals implements ApiRefusals {
     }
   }
 
-  /** What the node's envelope says to people. */
+  /** The error message in the response envelope. */
   private static String said(ApiResponse reply) {
     try {
       JSONObject envelope = JSON.parseObject(reply.body().toUtf8());

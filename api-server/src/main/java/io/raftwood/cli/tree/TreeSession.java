@@ -16,18 +16,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One command on trees: sends its requests and prints what comes of them. Methods throw {@link
- * io.raftwood.cli.command.CommandFailedException}. For one thread.
+ * The session of a {@code tree} command, which sends requests and prints results. Methods throw
+ * {@link io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
 final class TreeSession {
   private final CommandSession call;
 
-  /** With what {@code options} ask for; warnings go to {@code err}. */
   TreeSession(RequestFlags options, StandardStreams streams, PrintWriter err) {
     this.call = new CommandSession(options, streams, err, new TreeRefusals());
   }
 
-  /** The envelope of a success. */
+  /** Returns the envelope of the successful response. */
   JSONObject send(ApiRequest request) {
     ApiResponse reply = call.send(request);
     JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
@@ -37,7 +36,7 @@ final class TreeSession {
     return envelope;
   }
 
-  /** Prints the one result, of which raw form shows {@code main} alone; the exit code. */
+  /** Prints the single result and returns the exit code; raw output has only {@code main}. */
   int one(Cell main, Cell... before) {
     List<Cell> row = new ArrayList<>(List.of(before));
     row.add(main);
@@ -50,17 +49,17 @@ final class TreeSession {
     call.row(row);
   }
 
-  /** Prints a line, whatever form is wanted; {@link #end} must follow the last one. */
+  /** Prints a line in any output format; {@link #end} must follow the last one. */
   void line(String text) {
     call.line(text);
   }
 
-  /** All rows so far are to be seen. */
+  /** Flushes the output. */
   void end() {
     call.end();
   }
 
-  /** A text of an answer as a part of a result. */
+  /** A cell for a string from a response, which may be null. */
   static Cell text(String name, String text) {
     return text == null ? Cell.none(name) : Cell.of(name, Bytes.utf8(text));
   }
