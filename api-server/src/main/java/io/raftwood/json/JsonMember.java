@@ -12,7 +12,7 @@ import java.util.Map;
  * @param utf8 the characters of a string; any other value as it is written
  */
 public record JsonMember(String name, Kind kind, Bytes utf8) {
-  /** What a value can be. */
+  /** The type of a value. */
   public enum Kind {
     /** Characters in double quotes. */
     STRING,
@@ -26,7 +26,6 @@ public record JsonMember(String name, Kind kind, Bytes utf8) {
     NESTED
   }
 
-  /** A member whose value is {@code text}. */
   public JsonMember(String name, Kind kind, String text) {
     this(name, kind, Bytes.utf8(text));
   }
@@ -39,7 +38,7 @@ public record JsonMember(String name, Kind kind, Bytes utf8) {
   /**
    * The members by their names.
    *
-   * @throws MalformedJsonException if two have the same
+   * @throws MalformedJsonException if two have the same name
    */
   public static Map<String, JsonMember> byName(List<JsonMember> members) {
     Map<String, JsonMember> all = new LinkedHashMap<>();

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a JSON object as RFC 8259 has it: no comments, no single quotes, no comma too many, no
- * numbers of other kinds. What parsers forgive they also guess at, and what is read here is stored.
- * Only control characters may stand in strings as they are: they mean nothing else there. It reads
- * UTF-8 where it stands: as characters a long value would be in memory many times.
+ * A strict RFC 8259 parser of JSON objects: no comments, single quotes, trailing commas or other
+ * number syntaxes. Lenient parsers guess, and what is read here is stored. The one exception is
+ * unescaped control characters in strings, which are unambiguous. It parses UTF-8 in place, since
+ * decoding would copy a large value several times.
  */
 public final class JsonObjectText {
-  /** Most members of all objects of a text: each takes forty times its shortest spelling. */
+  /** The limit on members in one text: each takes forty times its minimal JSON size in memory. */
   public static final int MEMBERS_MAX = 100_000;
 
   private static final int DEPTH_MAX = 64;
@@ -35,22 +35,18 @@ public final class JsonObjectText {
   /**
    * The members of the object that {@code text} is, in their order; names may repeat.
    *
-   * @throws MalformedJsonException when it is none
+   * @throws MalformedJsonException if it is not a JSON object
    */
   public static List<JsonMember> members(String text) {
     return members(Bytes.utf8(text));
   }
 
-  /**
-   * As {@link #members(String)}.
-   *
-   * @throws MalformedJsonException when {@code utf8} is none, too
-   */
+  /** Like {@link #members(String)}, but also rejects invalid UTF-8. */
   public static List<JsonMember> members(Bytes utf8) {
     return members(utf8, 0, utf8.length());
   }
 
-  /** As {@link #members(Bytes)}, of the bytes from {@code from} to before {@code to}. */
+  /** Like {@link #members(Bytes)}, for the bytes from {@code from} to {@code to}, exclusive. */
   public static List<JsonMember> members(Bytes utf8, int from, int to) {
     if (!utf8.isUtf8(from, to)) {
       throw new MalformedJsonException("not UTF-8");
@@ -91,7 +87,7 @@ public final class JsonObjectText {
     return new MalformedJsonException("not a JSON object");
   }
 
-  /** The next character is not {@code wanted}. */
+  /** The error for a next character that is not {@code wanted}. */
   private MalformedJsonException unexpected(String wanted) {
     if (at >= end) {
       return notAnObject();
@@ -105,7 +101,7 @@ public final class JsonObjectText {
         "not JSON at " + place() + ": " + wanted + " is expected, not " + shown);
   }
 
-  /** Most texts are a single line, and then it is not named. */
+  /** The current position for messages. Omits line 1, since most texts have only one. */
   private String place() {
     int lines = 0;
     int characters = 0;
@@ -128,14 +124,14 @@ public final class JsonObjectText {
     return one == ' ' || one == '\t' || one == '\r' || one == '\n';
   }
 
-  /** The next character behind blanks, which is passed; 0 at the end. */
+  /** Consumes the next character after whitespace; 0 at the end. */
   private char next() {
     char found = ahead();
     at++;
     return found;
   }
 
-  /** The next character behind blanks; 0 at the end. */
+  /** Peeks at the next character after whitespace; 0 at the end. */
   private char ahead() {
     blanks();
     return current();
@@ -145,7 +141,7 @@ public final class JsonObjectText {
     return at < end ? (char) text.at(at) : 0;
   }
 
-  /** The members up to the closing brace; the opening one is passed. */
+  /** Parses the members of an object whose opening brace is already consumed. */
   private List<JsonMember> object(int depth) {
     List<JsonMember> members = new ArrayList<>();
     if (ahead() == '}') {
@@ -290,14 +286,14 @@ public final class JsonObjectText {
     return all.toBytes();
   }
 
-  /** Passes characters that mean themselves. */
+  /** Skips to the next quote or backslash. */
   private void plain() {
     while (at < end && text.at(at) != '"' && text.at(at) != '\\') {
       at++;
     }
   }
 
-  /** Where the string ends that goes on here, or the text. */
+  /** The index of the current string's closing quote, or the end of the text. */
   private int closingQuote() {
     int i = at;
     while (i < end && text.at(i) != '"') {
@@ -306,7 +302,7 @@ public final class JsonObjectText {
     return i;
   }
 
-  /** Adds what the escape means whose backslash is passed. */
+  /** Decodes an escape whose backslash is already consumed. */
   private void escaped(ByteWriter into) {
     char code = current();
     switch (code) {
@@ -325,7 +321,7 @@ public final class JsonObjectText {
     at++;
   }
 
-  /** Half of a pair alone is no character, and has no UTF-8. */
+  /** Decodes a Unicode escape. Rejects an unpaired surrogate, which has no UTF-8 encoding. */
   private void unicode(ByteWriter into) {
     char high = unit();
     if (!Character.isSurrogate(high)) {
@@ -343,7 +339,7 @@ public final class JsonObjectText {
     into.raw(Bytes.utf8(Character.toString(Character.toCodePoint(high, low))));
   }
 
-  /** The UTF-16 unit that four hexadecimal digits say; the {@code u} before them is passed. */
+  /** Consumes a {@code u} and four hexadecimal digits, and returns their UTF-16 code unit. */
   private char unit() {
     int unit = 0;
     for (int i = 0; i < 4; i++) {

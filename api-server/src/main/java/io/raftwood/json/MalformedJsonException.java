@@ -1,10 +1,9 @@
 package io.raftwood.json;
 
-/** A text is no JSON object, and why: in words of ASCII, which a header can hold. */
+/** Thrown for malformed JSON. The message is ASCII, so that an HTTP header can hold it. */
 public final class MalformedJsonException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Says {@code why}. */
   public MalformedJsonException(String why) {
     super(why, null, false, false);
   }
