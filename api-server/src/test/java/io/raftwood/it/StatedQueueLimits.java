@@ -23,8 +23,8 @@ final class StatedQueueLimits {
   private static final int MANY = 100_000;
   private static final int MILLION = 1_000_000;
   private static final int ELEMENT = 8_000_000;
-  private static final String TOO_FAR = "too far from both ends";
-  private static final String TOO_LONG = "reply would be too long";
+  private static final String TOO_FAR = "nearer to an end";
+  private static final String TOO_LONG = "reply exceeds 40 MiB";
 
   /** How many short elements one step of a setup adds. */
   private static final int STEP = 25_000;
@@ -47,13 +47,13 @@ final class StatedQueueLimits {
         exact(
             "list elements of LPOP",
             MANY,
-            "fewer elements",
+            "smaller count",
             n -> call("LPOP pop " + n).after(numbers("pop", n))),
         between(
             "list bytes of LPOP",
             7,
             9,
-            "fewer elements",
+            "smaller count",
             n -> call("LPOP pops 9").after(mibs("pops", n))),
         exact(
             "list elements of COPY",
@@ -64,13 +64,13 @@ final class StatedQueueLimits {
             "list elements of LRANGE",
             300_000,
             350_000,
-            "too many",
+            "exceeds 32 MiB",
             n -> call("LRANGE million 1 " + n).after(numbers("million", n + 1))),
         between(
             "list bytes of LRANGE",
             32,
             35,
-            "too many",
+            "exceeds 32 MiB",
             n -> call("LRANGE mibs 0 -1").after(mibs("mibs", n))),
         exact(
             "list elements of LPOS",
@@ -84,7 +84,7 @@ final class StatedQueueLimits {
         exact(
             "list elements searched in a long one",
             MANY,
-            "only searched within",
+            "are searched",
             n ->
                 call("LINSERT million AFTER " + n + " new").after(numbers("million", MILLION + 1))),
         exact(

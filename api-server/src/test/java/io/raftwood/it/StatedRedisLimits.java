@@ -95,13 +95,13 @@ final class StatedRedisLimits {
             "redis elements returned",
             300_000,
             350_000,
-            "too many",
+            "exceeds 32 MiB",
             n -> redis("SMEMBERS", "set").after(members("set", n))),
         between(
             "redis bytes returned",
             16,
             18,
-            "too many",
+            "exceeds 32 MiB",
             n -> redis("SRANDMEMBER", "long", "-" + n).after(redis("SADD", "long", text(2 * MIB)))),
         between("redis elements looked at", 9, 11, "ERR", StatedRedisLimits::intersection),
         between(
@@ -192,11 +192,15 @@ final class StatedRedisLimits {
     String nested = "local t = 1 for i = 1, %d do t = {t} end return t";
     return List.of(
         between(
-            "script reply of EVAL", 8 * MIB - 100, 8 * MIB + 1, "too much", eval("EVAL", bytes)),
-        between("script reply of EVAL_RO", VALUE, 33 * MIB, "too much", eval("EVAL_RO", bytes)),
-        between("script elements of EVAL", 300_000, 350_000, "too much", eval("EVAL", elements)),
+            "script reply of EVAL", 8 * MIB - 100, 8 * MIB + 1, "size limit", eval("EVAL", bytes)),
+        between("script reply of EVAL_RO", VALUE, 33 * MIB, "size limit", eval("EVAL_RO", bytes)),
+        between("script elements of EVAL", 300_000, 350_000, "size limit", eval("EVAL", elements)),
         between(
-            "script elements of EVAL_RO", 300_000, 350_000, "too much", eval("EVAL_RO", elements)),
+            "script elements of EVAL_RO",
+            300_000,
+            350_000,
+            "size limit",
+            eval("EVAL_RO", elements)),
         exact("script nesting", 100, "stack limit", eval("EVAL", nested)));
   }
 
@@ -208,31 +212,31 @@ final class StatedRedisLimits {
             "script arguments",
             31,
             33,
-            "too much",
+            "size limit",
             eval("EVAL", calls.formatted("'hset', 'fields', i, v"))),
         between(
             "script strings",
             15,
             17,
-            "too much",
+            "size limit",
             eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
         between(
             "script messages",
             11,
             13,
-            "too much",
+            "size limit",
             eval("EVAL", calls.formatted("'publish', 'c', v"))),
         between(
             "script work of EVAL",
             11,
             13,
-            "too much",
+            "size limit",
             n -> eval("EVAL", peek).apply(n).after(set("value", VALUE))),
         between(
             "script work of EVAL_RO",
             63,
             65,
-            "too much",
+            "work limit",
             n -> eval("EVAL_RO", peek).apply(n).after(set("value", VALUE))));
   }
 

@@ -23,7 +23,7 @@ public final class LimitErrors {
   public static final Error OBJECT_REPLY =
       error(
           "ERR",
-          "the reply exceeds 32 MiB, with 100 bytes for each element: use a smaller range,"
+          "the result exceeds 32 MiB, with 100 bytes for each element: use a smaller range,"
               + " or HSCAN, SSCAN or ZSCAN",
           "too many or too long elements for one call: HSCAN, SSCAN and ZSCAN show some at"
               + " a time");
@@ -38,7 +38,8 @@ public final class LimitErrors {
   public static final Error STREAM_REPLY =
       error(
           "ERR",
-          "the reply exceeds 32 MiB, with 100 bytes for each element: use a smaller COUNT",
+          "the reply exceeds 40 MiB, with 100 bytes for each ID, field and value: use a smaller"
+              + " COUNT",
           "the reply would be too long: ask for fewer entries at a time");
 
   public static final Error VALUES =

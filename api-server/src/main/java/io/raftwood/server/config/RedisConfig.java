@@ -43,7 +43,7 @@ public record RedisConfig(SettingValues values) {
           SettingTypes.flag(),
           "true",
           "Whether an element goes back to its key if a blocking call has popped it and the"
-              + " client's node has failed. It may then come twice; with false it may be lost.");
+              + " client's node has failed. It may then be delivered twice; with false it may be lost.");
 
   public boolean redeliver() {
     return values.get(REDELIVER);

@@ -61,7 +61,7 @@ public record StorageConfig(SettingValues values) {
           "storage.blob-files",
           SettingTypes.flag(),
           "true",
-          "From feature level 6 on, a group larger than storage.block-cache keeps values of 4 KiB"
+          "A group larger than storage.block-cache keeps values of 4 KiB"
               + " and more in blob files: far fewer writes to disk, but no block cache for them.");
 
   public boolean blobFiles() {

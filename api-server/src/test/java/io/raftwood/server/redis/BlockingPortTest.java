@@ -185,6 +185,6 @@ class BlockingPortTest {
   void aWaitForTooManyKeysIsRefused() throws IOException {
     String[] call = IntStream.range(0, 20_000).mapToObj(i -> "" + i).toArray(String[]::new);
     call[0] = "BLPOP";
-    assertThat(admin.ask(call)).startsWith("-ERR too many or too long keys to wait for");
+    assertThat(admin.ask(call)).startsWith("-ERR the keys to wait for exceed 8388608 bytes");
   }
 }

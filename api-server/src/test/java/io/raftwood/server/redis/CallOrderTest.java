@@ -112,7 +112,7 @@ class CallOrderTest {
     }
     server.store.fail(new OutcomeUnknownException("why"), options -> true);
     assertThat(replies("SET k 1\r\n"))
-        .isEqualTo("-ERR outcome unknown, the call may or may not take effect: why\r\n");
+        .isEqualTo("-ERR outcome unknown, the command may or may not take effect: why\r\n");
     server.store.fail(new IllegalStateException("secret"), options -> true);
     assertThat(replies("SET k 1\r\n")).startsWith("-ERR internal error").doesNotContain("secret");
   }

@@ -26,7 +26,7 @@ class RedisPortTest {
     try (TestRedis server = new TestRedis(TestServer.settings().with(SMALL));
         RespClient client = server.connect()) {
       assertThat(client.ask("SET", "k", "v".repeat(200_000)))
-          .isEqualTo("-ERR the request is too long: its words may take 131072 bytes\r\n");
+          .isEqualTo("-ERR the request is too long: its arguments may have 131072 bytes\r\n");
       assertThat(client.ask("SET", "k", "v".repeat(50_000))).isEqualTo("+OK\r\n");
       client.send("GET k\r\n".repeat(100));
       for (int i = 0; i < 100; i++) {

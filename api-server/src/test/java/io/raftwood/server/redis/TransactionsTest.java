@@ -140,7 +140,7 @@ class TransactionsTest {
       assertThat(one.reply()).isEqualTo(QUEUED);
       assertThat(small.http.shared().budget().used()).isGreaterThan(100_000);
       assertThat(one.send(set).reply())
-          .isEqualTo("-ERR the request is too long: its words may take 131072 bytes\r\n");
+          .isEqualTo("-ERR the request is too long: its arguments may have 131072 bytes\r\n");
       assertThat(one.send(set).reply()).isEqualTo(QUEUED);
       assertMemoryIsFree(small);
       assertThat(one.ask("SET", "k", "1")).isEqualTo(QUEUED);
@@ -277,7 +277,7 @@ class TransactionsTest {
           .isEqualTo(
               OK
                   + QUEUED.repeat(3)
-                  + "-ERR outcome unknown, the call may or may not take effect: why\r\n");
+                  + "-ERR outcome unknown, the command may or may not take effect: why\r\n");
     }
   }
 }

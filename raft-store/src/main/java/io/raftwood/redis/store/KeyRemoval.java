@@ -124,7 +124,7 @@ final class KeyRemoval {
       throw new CompletionException(failure);
     }
     return RedisReply.Error.of(
-        "only some keys were deleted, repeat the command:  " + failure.getMessage());
+        "only some keys were deleted, repeat the command: " + failure.getMessage());
   }
 
   private CompletableFuture<Boolean> step() {

@@ -46,7 +46,7 @@ final class TransactionSteps {
   static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
           "nothing was done: the transaction exceeds a size limit (if it writes: 384 MiB of"
-              + " work, 32 MiB of arguments, 8 MiB of replies); split it into several transactions");
+              + " work, 32 MiB of values, 8 MiB of replies); split it into several transactions");
 
   private TransactionSteps() {}
 

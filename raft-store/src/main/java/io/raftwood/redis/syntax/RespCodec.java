@@ -133,6 +133,6 @@ public final class RespCodec {
   }
 
   private static IOException strange() {
-    return new IOException("the answer is not in the protocol of Redis");
+    return new IOException("the reply is not RESP");
   }
 }

@@ -245,7 +245,7 @@ class ListsTest {
     assertThat(call("lrange q 0 3")).isEqualTo("0 left 1 3");
     assertThat(call("lrange q -3 -1")).isEqualTo((size - 5) + " " + (size - 4) + " " + (size - 1));
 
-    assertThat(call("lrem q 0 1")).contains("only searched within 100000 of the end");
+    assertThat(call("lrem q 0 1")).contains("only the first 100000 elements");
     assertThat(call("ltrim q 0 " + MANY)).contains("trim in several steps");
     assertThat(call("llen q")).isEqualTo("" + (size - 2));
 
@@ -261,7 +261,7 @@ class ListsTest {
     fillEnds(size);
     for (String far :
         List.of("lrem q 1 " + (size - 1), "lrem q -1 0", "linsert q after " + (size - 1) + " v")) {
-      assertThat(call(far)).as(far).contains("only searched within");
+      assertThat(call(far)).as(far).contains("only the first 100000 elements");
     }
     assertThat(call("llen q")).isEqualTo("" + size);
   }
@@ -270,10 +270,10 @@ class ListsTest {
   void whatMovesTooManyElementsChangesNothing() {
     int size = 2 * MANY + 3;
     fill(size);
-    assertThat(call("lrem q 1 " + (MANY + 1))).contains("too far from both ends");
-    assertThat(call("linsert q after " + MANY + " v")).contains("too far from both ends");
-    assertThat(call("lpop q " + (MANY + 1))).contains("take fewer elements");
-    assertThat(call("copy q other")).contains("cannot be copied at once");
+    assertThat(call("lrem q 1 " + (MANY + 1))).contains("nearer to an end");
+    assertThat(call("linsert q after " + MANY + " v")).contains("nearer to an end");
+    assertThat(call("lpop q " + (MANY + 1))).contains("use a smaller count");
+    assertThat(call("copy q other")).contains("100000 elements to copy");
     assertThat(call("llen q")).isEqualTo("" + size);
 
     call("lset q -2 1");
@@ -291,7 +291,7 @@ class ListsTest {
     redis.call("rpush", key, value, value);
 
     assertThat(text(redis.call("lset", key, "0", value + "v"))).contains("at most 8000000 bytes");
-    assertThat(text(redis.call("lpop", key, "2"))).contains("take fewer elements");
+    assertThat(text(redis.call("lpop", key, "2"))).contains("use a smaller count");
     assertThat(text(redis.call("rpoplpush", key, key)).length()).isEqualTo(value.length());
     assertThat(text(redis.call("lmpop", "1", key, "left")).length())
         .isEqualTo(key.length() + 1 + value.length());

@@ -38,7 +38,7 @@ class ObjectBoundsTest {
     add("a", 20, 1_000_000);
     add("b", 20, 1_000_000);
     for (String[] call : new String[][] {{"sunion", "a", "b"}, {"sunionstore", "a", "a", "b"}}) {
-      refuses("HSCAN, SSCAN and ZSCAN show some at a time", call);
+      refuses("use a smaller range, or HSCAN, SSCAN or ZSCAN", call);
     }
     refuses("nothing was changed", "spop", "a", "2");
     has("a", 20);
@@ -51,7 +51,7 @@ class ObjectBoundsTest {
   void noCommandWritesMoreElementsThanACallCanHave() {
     add("a", 60_000, 0);
     add("b", 60_000, 0);
-    refuses("more than 100000 members", "sunionstore", "a", "a", "b");
+    refuses("exceeds 100000 members", "sunionstore", "a", "a", "b");
     has("a", 60_000);
   }
 

@@ -64,7 +64,8 @@ class RankRangeTest {
     assertThat(execute(withTwoMembers(5), remove))
         .isEqualTo(
             RedisReply.Error.of(
-                "this is about more than 100000 members, nothing was changed: take a smaller range"));
+                "the command changes more than 100000 members, nothing was changed: use a"
+                    + " smaller range or count"));
     assertThat(execute(withTwoMembers(6), remove)).isEqualTo(NONE);
   }
 

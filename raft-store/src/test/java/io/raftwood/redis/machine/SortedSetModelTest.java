@@ -180,7 +180,8 @@ class SortedSetModelTest {
     }
     RedisReply refused =
         RedisReply.Error.of(
-            "this is about more than 100000 members, nothing was changed: take a smaller range");
+            "the command changes more than 100000 members, nothing was changed: use a"
+                + " smaller range or count");
     expect(refused, "zunionstore", "a", 2, "a", "b");
     expect(number(50_001), "zcard", "a");
     expect(number(50_001), "zremrangebyscore", "a", "-inf", "+inf");

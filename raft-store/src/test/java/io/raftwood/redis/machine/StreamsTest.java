@@ -260,7 +260,7 @@ class StreamsTest {
     assertThat(call("xreadgroup group g ann streams s >")).isEqualTo("[[s [[3-0 [f <long>]]]]]");
     assertThat(call("xautoclaim s g bob 0 0")).isEqualTo("[3-0 " + firstTwo + " []]");
     assertThat(call("xclaim s g cy 0 2 3")).startsWith("ERR the reply would");
-    assertThat(call("xclaim s g cy 0 2 2 2 2 2 2 2")).startsWith("ERR the reply would");
+    assertThat(call("xclaim s g cy 0 2 2 2 2 2 2 2")).startsWith("ERR the reply exceeds 40 MiB");
     assertThat(call("xpending s g")).isEqualTo("[3 1-0 3-0 [[ann 1] [bob 2]]]");
   }
 

@@ -32,7 +32,8 @@ class KeySearchTest {
                     new InMemoryRedis(), keys, GlobPattern.ALL, TestOptions.INLINE, bytes -> {})
                 .join()
                 .value())
-        .isEqualTo(RedisReply.Error.of("too many keys match for one reply: use SCAN"));
+        .isEqualTo(
+            RedisReply.Error.of("the matching keys exceed the reply limit of 32 MiB: use SCAN"));
     assertThat(keys.shown).isBetween(250_000, 350_000);
   }
 

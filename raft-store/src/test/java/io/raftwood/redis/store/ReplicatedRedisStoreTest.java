@@ -90,7 +90,7 @@ class ReplicatedRedisStoreTest {
     assertThat(redis.call("mget", "k", "k"))
         .isEqualTo(
             RedisReply.Error.of(
-                "the values have more than 33554431 bytes together: ask for fewer keys"));
+                "the values exceed 32 MiB together: read fewer keys in one command"));
   }
 
   @Test
@@ -162,7 +162,7 @@ class ReplicatedRedisStoreTest {
     ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
     assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
         .isEqualTo(
-            RedisReply.Error.of("some keys are deleted, others are not, repeat it: no leader"));
+            RedisReply.Error.of("only some keys were deleted, repeat the command: no leader"));
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1500));
     assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
         .isEqualTo(RedisReply.OK);

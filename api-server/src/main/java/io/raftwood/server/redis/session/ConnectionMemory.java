@@ -55,7 +55,7 @@ public final class ConnectionMemory implements RequestMemory {
     if (whole > requestBytesMax) {
       return Optional.of(
           RedisReply.Error.of(
-              "the request is too long: its arguments may have " + requestBytesMax + "  bytes"));
+              "the request is too long: its arguments may have " + requestBytesMax + " bytes"));
     }
     return acquire(bytes, whole)
         ? Optional.empty()

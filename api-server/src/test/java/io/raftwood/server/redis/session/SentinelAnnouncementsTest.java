@@ -40,9 +40,9 @@ class SentinelAnnouncementsTest {
       server.hears("a", "b");
       client.ask("SENTINEL", "get-master-addr-by-name", "shop");
       assertThat(client.ask("SENTINEL", "get-master-addr-by-name", "x".repeat(257)))
-          .isEqualTo("-ERR a master's name has 256 bytes at most\r\n");
+          .isEqualTo("-ERR a master's name has at most 256 bytes\r\n");
       assertThat(client.send("UNSUBSCRIBE" + " a".repeat(65) + "\r\n").reply())
-          .isEqualTo("-ERR a call takes 64 channels at most\r\n");
+          .isEqualTo("-ERR a command has at most 64 channels\r\n");
       client.ask("SUBSCRIBE", SWITCH);
       client.ask("PSUBSCRIBE", "[-+]sdown");
       client.ask("PSUBSCRIBE", "*");

@@ -103,7 +103,7 @@ public record CommandSpec(
   }
 
   /** This entry for a command that exists only from feature level {@code first}. */
-  CommandSpec since(int first) {
+  public CommandSpec since(int first) {
     return new CommandSpec(form, flags, first, keyFinder, implementation, parser);
   }
 
