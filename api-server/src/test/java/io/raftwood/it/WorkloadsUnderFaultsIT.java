@@ -57,7 +57,7 @@ class WorkloadsUnderFaultsIT {
 
   private void raceUnderAllFaults(Cluster cluster) throws Exception {
     try (Workloads workloads =
-        new Workloads(cluster, new TreeWorkload(cluster), new RegisterWorkload(cluster, seed))) {
+        new Workloads(cluster, new TreeWorkload(cluster), new TortureRegisters(cluster, seed))) {
       FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
       workloads.start();
       Duration least = Duration.ofSeconds(TestSettings.number("seconds", 0));

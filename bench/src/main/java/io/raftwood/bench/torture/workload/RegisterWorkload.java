@@ -20,10 +20,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class RegisterWorkload implements Workload {
   private static final int SECONDS_MAX = 20;
-  private static final int KEYS = 4;
 
+  private final int keys;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final Queue<String> divergences = new ConcurrentLinkedQueue<>();
+
+  /** A workload on {@code keys} registers. */
+  public RegisterWorkload(int keys) {
+    this.keys = keys;
+  }
+
+  /** The number of recorded operations with a definite outcome. */
+  public long definiteCount() {
+    return recorder.definiteCount();
+  }
 
   @Override
   public String name() {
@@ -39,7 +49,7 @@ public final class RegisterWorkload implements Workload {
   public void finish(Endpoints endpoints) throws IOException {
     try (RegisterClient client = new RegisterClient(endpoints.session(name(), 99), 99)) {
       for (int node = 0; node < endpoints.nodes().size(); node++) {
-        for (int key = 0; key < KEYS; key++) {
+        for (int key = 0; key < keys; key++) {
           int asked = node;
           String name = key(key);
           FinalReads.require(
@@ -85,7 +95,7 @@ public final class RegisterWorkload implements Workload {
 
     @Override
     public boolean step() {
-      String key = key(session.random().nextInt(KEYS));
+      String key = key(session.random().nextInt(keys));
       int node = session.anyNode();
       int choice = session.random().nextInt(100);
       if (choice < 4) {

@@ -125,7 +125,7 @@ public final class Workloads {
 
   private static Workload usual(String name, Map<String, String> settings) {
     return switch (name) {
-      case "register" -> new RegisterWorkload();
+      case "register" -> new RegisterWorkload(4);
       case "counter" -> new CounterWorkload();
       case "set" -> new SetWorkload();
       case "sorted-set" -> new SortedSetWorkload();
