@@ -2,9 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.JobQueue.Library;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ class ApplicationsIT {
     int jobs = 100;
     try (JobQueue celery = new JobQueue(Library.CELERY, followerFirst(), directory);
         JobQueue bullMq = new JobQueue(Library.BULLMQ, followerFirst(), directory);
-        RespClient client = RedisIT.connect(followerFirst().get(0))) {
+        RespClient client = new RespClient(followerFirst().get(0))) {
       List<JobQueue> queues = List.of(celery, bullMq);
       for (JobQueue queue : queues) {
         queue.submit(jobs);

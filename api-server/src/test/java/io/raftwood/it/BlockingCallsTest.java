@@ -1,13 +1,11 @@
 package io.raftwood.it;
 
-import static io.raftwood.server.redis.RespClient.request;
+import static io.raftwood.bench.client.RespClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +55,7 @@ class BlockingCallsTest {
   }
 
   private RespClient connect(int node) throws IOException {
-    opened.add(new RespClient(new Socket(InetAddress.getLoopbackAddress(), PORTS.get(node))));
+    opened.add(new RespClient(PORTS.get(node)));
     return opened.get(opened.size() - 1);
   }
 

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.server.redis.RespClient;
+import io.raftwood.bench.client.RespClient;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,7 +145,7 @@ class ConsoleIT extends ConsoleOnCluster {
   @Order(7)
   void theChartsKeepADeadLeadersPastAndMarkTheElection() throws IOException {
     browser.open(address() + "/console");
-    try (RespClient redis = new RespClient(new Socket("127.0.0.1", redisPort))) {
+    try (RespClient redis = new RespClient(redisPort)) {
       redis.ask("SET", "charted", "1");
       browser.await(legend("Connections") + ".startsWith('Redis 1')");
     }
@@ -201,7 +200,7 @@ class ConsoleIT extends ConsoleOnCluster {
   @Test
   @Order(7)
   void requestsAreCountedAndSlowOnesNamed() throws IOException {
-    try (RespClient redis = new RespClient(new Socket("127.0.0.1", redisPort))) {
+    try (RespClient redis = new RespClient(redisPort)) {
       redis.ask("HSET", "counted", "field", "1");
     }
     post("/get?key=odd:large", "");

@@ -3,13 +3,11 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,7 +171,7 @@ class FormerDataIT {
   }
 
   private RespClient connect(boolean logIn) throws IOException {
-    RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPort));
+    RespClient client = new RespClient(redisPort);
     if (logIn) {
       assertThat(client.ask("AUTH", "ada", PASSWORD)).isEqualTo("+OK\r\n");
     }

@@ -2,7 +2,7 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.server.redis.RespClient;
+import io.raftwood.bench.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

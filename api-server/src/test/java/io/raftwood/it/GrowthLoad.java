@@ -7,8 +7,8 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.LineStream;
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bench.torture.check.SlotNames;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -148,7 +148,7 @@ final class GrowthLoad implements AutoCloseable {
   }
 
   private String redis(int node, String database, String... command) throws IOException {
-    try (RespClient client = RedisIT.connect(redisPorts.get(node))) {
+    try (RespClient client = new RespClient(redisPorts.get(node))) {
       assertThat(client.ask("SELECT", database)).startsWith("+OK");
       String reply = client.ask(command).strip();
       if (reply.startsWith("-")) {

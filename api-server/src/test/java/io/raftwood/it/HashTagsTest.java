@@ -2,12 +2,10 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cli.CliRun;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +34,7 @@ class HashTagsTest {
                 .withEnvironment(2, Map.of("RAFTWOOD_REDIS_PORT", "" + port)),
             directory);
     // A script that is applied during a change of leader may be counted twice, or not at all.
-    redis = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
+    redis = new RespClient(port);
     assertThat(redis.ask("MSET", "zz", "1", "{zz}1", "2")).isEqualTo("+OK\r\n");
   }
 
@@ -116,7 +114,7 @@ class HashTagsTest {
   @Test
   void aBlockedClientFollowsItsKeyToAnotherGroup() throws IOException {
     redis.ask("DEL", "{zz}1");
-    try (RespClient worker = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+    try (RespClient worker = new RespClient(port)) {
       worker.send("BLPOP {zz}1 0\r\n");
       Await.until(
           "it is blocked",

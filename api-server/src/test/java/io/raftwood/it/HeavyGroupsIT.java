@@ -1,8 +1,8 @@
 package io.raftwood.it;
 
+import static io.raftwood.bench.client.RespClient.request;
 import static io.raftwood.it.StatedLimit.MIB;
 import static io.raftwood.it.StatedLimit.text;
-import static io.raftwood.server.redis.RespClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;

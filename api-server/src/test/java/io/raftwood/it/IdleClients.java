@@ -2,7 +2,7 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.server.redis.RespClient;
+import io.raftwood.bench.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,9 +29,9 @@ final class IdleClients implements AutoCloseable {
   void connect(int count) throws IOException {
     for (int i = 0; i < count; i++) {
       int port = ports.get(i % ports.size());
-      workers.add(RedisIT.connect(port).send(RespClient.request("BRPOP", QUEUE, "0")));
+      workers.add(new RespClient(port).send(RespClient.request("BRPOP", QUEUE, "0")));
       // A channel of its own too, as each client of Celery has.
-      subscribers.add(RedisIT.connect(port).send("SUBSCRIBE " + CHANNEL + " own-" + i + "\r\n"));
+      subscribers.add(new RespClient(port).send("SUBSCRIBE " + CHANNEL + " own-" + i + "\r\n"));
     }
     for (RespClient subscriber : subscribers) {
       assertThat(subscriber.reply() + subscriber.reply()).endsWith(":2\r\n");
@@ -42,7 +42,7 @@ final class IdleClients implements AutoCloseable {
   private int blocked() throws IOException {
     int blocked = 0;
     for (int port : ports) {
-      String info = RedisIT.ask(port, "INFO", "clients");
+      String info = RespClient.askOnce(port, "INFO", "clients");
       blocked += Integer.parseInt(info.replaceAll("(?s).*\nblocked_clients:(\\d+).*", "$1"));
     }
     return blocked;
@@ -51,19 +51,19 @@ final class IdleClients implements AutoCloseable {
   /** One more worker at each node in turn waits until its call times out. */
   void letCallsTimeOut() throws IOException {
     for (int port : ports) {
-      assertThat(RedisIT.ask(port, "BRPOP", QUEUE, "1")).isEqualTo("*-1\r\n");
+      assertThat(RespClient.askOnce(port, "BRPOP", QUEUE, "1")).isEqualTo("*-1\r\n");
     }
   }
 
   /** Each subscriber gets a message, and each worker a job of its own. */
   void assertAllAreServed() throws IOException {
-    assertThat(RedisIT.ask(ports.get(0), "PUBLISH", CHANNEL, "hello"))
+    assertThat(RespClient.askOnce(ports.get(0), "PUBLISH", CHANNEL, "hello"))
         .isEqualTo(":" + subscribers.size() + "\r\n");
     for (RespClient subscriber : subscribers) {
       assertThat(subscriber.reply()).endsWith("\nhello\r\n");
     }
     Stream<String> jobs = IntStream.range(0, workers.size()).mapToObj(i -> "job-" + i);
-    RedisIT.ask(
+    RespClient.askOnce(
         ports.get(0), Stream.concat(Stream.of("LPUSH", QUEUE), jobs).toArray(String[]::new));
     Set<String> replies = new HashSet<>();
     for (RespClient worker : workers) {

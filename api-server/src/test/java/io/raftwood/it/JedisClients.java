@@ -2,6 +2,7 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -58,7 +59,7 @@ final class JedisClients implements AutoCloseable {
     Await.until(
         "Jedis listens at " + node,
         LIMIT,
-        () -> RedisIT.ask(node.getPort(), "CLIENT", "LIST").contains(" flags=P "));
+        () -> RespClient.askOnce(node.getPort(), "CLIENT", "LIST").contains(" flags=P "));
   }
 
   /** Does with both what applications do. */

@@ -1,6 +1,6 @@
 package io.raftwood.it;
 
-import io.raftwood.server.redis.RespClient;
+import io.raftwood.bench.client.RespClient;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

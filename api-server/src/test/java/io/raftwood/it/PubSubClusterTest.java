@@ -1,13 +1,11 @@
 package io.raftwood.it;
 
-import static io.raftwood.server.redis.RespClient.request;
+import static io.raftwood.bench.client.RespClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +119,6 @@ class PubSubClusterTest {
   }
 
   private RespClient connect(int node) throws IOException {
-    return new RespClient(
-        new Socket(InetAddress.getLoopbackAddress(), ports.get(node % ports.size())));
+    return new RespClient(ports.get(node % ports.size()));
   }
 }

@@ -2,13 +2,11 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.redis.syntax.LockScript;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,11 +49,13 @@ class RedisIT {
       Await.until(
           "another node leads",
           LIMIT,
-          () -> ask(other, "SET", "after", "1").equals("+OK\r\n"),
+          () -> RespClient.askOnce(other, "SET", "after", "1").equals("+OK\r\n"),
           cluster::logs);
-      assertThat(ask(other, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
+      assertThat(
+              RespClient.askOnce(
+                  other, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
           .isEqualTo(":10\r\n");
-      assertThat(ask(other, "GET", "n")).isEqualTo("$1\r\n6\r\n");
+      assertThat(RespClient.askOnce(other, "GET", "n")).isEqualTo("$1\r\n6\r\n");
       assertWipedNodeDeniesNothing(cluster, leader, ports.get(leader));
     }
   }
@@ -67,10 +67,15 @@ class RedisIT {
     cluster.kill((node + 2) % cluster.size());
     cluster.wipe(node);
     cluster.launch(node);
-    Await.until("the port is open", LIMIT, () -> !ask(port, "PING").isEmpty(), cluster::logs);
-    assertThat(ask(port, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
+    Await.until(
+        "the port is open",
+        LIMIT,
+        () -> !RespClient.askOnce(port, "PING").isEmpty(),
+        cluster::logs);
+    assertThat(
+            RespClient.askOnce(port, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
         .startsWith("-CLUSTERDOWN");
-    assertThat(ask(port, "SELECT", "1")).isEqualTo("+OK\r\n");
+    assertThat(RespClient.askOnce(port, "SELECT", "1")).isEqualTo("+OK\r\n");
   }
 
   /** Real clients work before and after: at another node, and by Sentinel at the one that dies. */
@@ -92,7 +97,7 @@ class RedisIT {
 
   /** Calls that are sent at once: each read sees the writes before it. */
   private static void assertPipeline(int port) throws IOException {
-    try (RespClient client = connect(port)) {
+    try (RespClient client = new RespClient(port)) {
       String before = client.ask("GET", "n");
       long last = before.startsWith("$-1") ? 0 : Long.parseLong(before.split("\r\n")[1]);
       client.send("INCR n\r\nINCR n\r\nGET n\r\nGETDEL k\r\nSET k v\r\nGETDEL k\r\nGET k\r\n");
@@ -110,7 +115,7 @@ class RedisIT {
    * Scripts in a pipeline share an entry of the log with their neighbours, and keep their order.
    */
   private static void assertScripts(int port) throws IOException {
-    try (RespClient client = connect(port)) {
+    try (RespClient client = new RespClient(port)) {
       String count = RespClient.request("EVAL", COUNT, "1", "runs");
       long before = Long.parseLong(client.send(count).reply().substring(1).strip());
       client.send(count + "INCR runs\r\n");
@@ -127,7 +132,7 @@ class RedisIT {
   /** The leader answers them by a way of its own, which must give what the others give. */
   private static void assertManyGets(int port) throws IOException {
     String value = "v".repeat(10_000);
-    try (RespClient client = connect(port)) {
+    try (RespClient client = new RespClient(port)) {
       client.ask("SET", "long", value);
       client.ask("HSET", "object", "f", "v");
       client.send("GET long\r\nGET absent\r\nGET object\r\n".repeat(20));
@@ -147,22 +152,12 @@ class RedisIT {
 
   /** Through any node; the second one only reads, so it is no command of the log. */
   private static void assertTransaction(int port) throws IOException {
-    try (RespClient client = connect(port)) {
+    try (RespClient client = new RespClient(port)) {
       client.send("SET t 1\r\nWATCH t\r\nMULTI\r\nINCR t\r\nHSET h f v\r\nDEL h\r\nEXEC\r\n");
       client.send("WATCH t\r\nMULTI\r\nGET t\r\nHGETALL h\r\nEXEC\r\n");
       client.send("WATCH t\r\nSET t 1\r\nMULTI\r\nGET t\r\nEXEC\r\n").endInput();
       assertThat(client.rest().replace("+QUEUED\r\n", "").replace("+OK\r\n", ""))
           .isEqualTo("*3\r\n:2\r\n:1\r\n:1\r\n*2\r\n$1\r\n2\r\n*0\r\n*-1\r\n");
     }
-  }
-
-  static String ask(int port, String... arguments) throws IOException {
-    try (RespClient client = connect(port)) {
-      return client.ask(arguments);
-    }
-  }
-
-  static RespClient connect(int port) throws IOException {
-    return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 }

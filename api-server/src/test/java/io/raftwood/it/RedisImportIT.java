@@ -3,17 +3,15 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cli.CliRun;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisServer;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.tls.TlsFiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -473,7 +471,7 @@ class RedisImportIT {
 
   /** The last reply; none is an error. */
   private static String send(int port, String calls, int count) throws IOException {
-    try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+    try (RespClient client = new RespClient(port)) {
       client.send(calls);
       String reply = "";
       for (int i = 0; i < count; i++) {

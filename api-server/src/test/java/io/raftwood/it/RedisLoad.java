@@ -2,10 +2,8 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.server.redis.RespClient;
+import io.raftwood.bench.client.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +57,7 @@ final class RedisLoad {
 
   private boolean attempt(int round) throws IOException {
     node = (node + 1) % ports.size();
-    try (RespClient client = connect(ports.get(node))) {
+    try (RespClient client = new RespClient(ports.get(node))) {
       writePlainly(client, round);
       lockAndRelease(client);
       ask(client, "WATCH @count");
@@ -154,12 +152,12 @@ final class RedisLoad {
     }
     String strings = String.join(" ", keys);
     for (int port : ports) {
-      try (RespClient client = connect(port)) {
+      try (RespClient client = new RespClient(port)) {
         verify(client, rounds);
         assertThat(ask(client, "MGET " + strings)).isEqualTo(values.toString());
       }
     }
-    try (RespClient client = connect(ports.get(0))) {
+    try (RespClient client = new RespClient(ports.get(0))) {
       ask(client, "DEL @count @totals @queue @newest @pool @copy @fields @seen @ranks @loose");
       ask(client, "DEL @brief " + strings);
       ask(
@@ -186,9 +184,5 @@ final class RedisLoad {
 
   private static String bulk(int value) {
     return "$" + Integer.toString(value).length() + "\r\n" + value + "\r\n";
-  }
-
-  private static RespClient connect(int port) throws IOException {
-    return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 }

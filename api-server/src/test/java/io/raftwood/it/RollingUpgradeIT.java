@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.TreeCalls.Answer;
 import io.raftwood.level.FeatureLevel;
@@ -165,7 +166,7 @@ class RollingUpgradeIT {
       Await.until(
           "the reply " + start + " to " + call[0],
           LIMIT,
-          () -> RedisIT.ask(port, call).startsWith(start),
+          () -> RespClient.askOnce(port, call).startsWith(start),
           cluster::logs);
     }
   }

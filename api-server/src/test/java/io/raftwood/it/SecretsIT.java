@@ -2,15 +2,13 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.TestCertificates;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.tls.PemFile;
 import io.raftwood.tls.TlsFiles;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +106,7 @@ class SecretsIT {
   }
 
   private static void useRedis() throws IOException {
-    try (RespClient client =
-        new RespClient(new Socket(InetAddress.getLoopbackAddress(), REDIS_PORT))) {
+    try (RespClient client = new RespClient(REDIS_PORT)) {
       assertThat(client.ask("AUTH", "al", WRONG)).startsWith("-WRONGPASS ");
       assertThat(client.ask("AUHT", "al", RIGHT)).as("mistyped").startsWith("-ERR unknown");
       assertThat(client.ask("HELLO", "3", "AUTH", "al", CHANGED)).contains("server");

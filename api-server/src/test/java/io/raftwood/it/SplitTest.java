@@ -3,13 +3,11 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.raft.Slot;
-import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +90,7 @@ class SplitTest {
   }
 
   private static RespClient redisAt(int node) throws IOException {
-    return new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPorts.get(node)));
+    return new RespClient(redisPorts.get(node));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.raftwood.it;
 
+import static io.raftwood.bench.client.RespClient.request;
 import static io.raftwood.it.Probe.redis;
 import static io.raftwood.it.StatedLimit.KIB;
 import static io.raftwood.it.StatedLimit.MIB;
@@ -9,7 +10,6 @@ import static io.raftwood.it.StatedLimit.exact;
 import static io.raftwood.it.StatedLimit.largest;
 import static io.raftwood.it.StatedLimit.steps;
 import static io.raftwood.it.StatedLimit.text;
-import static io.raftwood.server.redis.RespClient.request;
 
 import java.util.List;
 import java.util.function.IntFunction;

@@ -3,13 +3,12 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.redis.machine.RedisServer;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +97,7 @@ class BlockingComparisonIT {
     }
 
     private static RespClient connect(int port) throws IOException {
-      return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
+      return new RespClient(port);
     }
 
     int blocked() throws IOException {

@@ -1,8 +1,9 @@
 package io.raftwood.server.redis;
 
-import static io.raftwood.server.redis.RespClient.request;
+import static io.raftwood.bench.client.RespClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryBlocking;

@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;

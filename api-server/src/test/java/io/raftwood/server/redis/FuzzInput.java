@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.syntax.CommandSignature;
 import java.nio.ByteBuffer;

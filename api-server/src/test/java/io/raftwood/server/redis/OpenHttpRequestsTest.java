@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.server.client.settings.AccessSettings;

@@ -3,13 +3,12 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.redis.machine.RedisServer;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,7 +91,7 @@ class PubSubComparisonIT {
     try (redis;
         TestRedis server = new TestRedis(TestServer.settings(), new InMemoryRedis())) {
       for (int i = 0; i < CONNECTIONS; i++) {
-        theirs.add(new RespClient(new Socket(InetAddress.getLoopbackAddress(), port)));
+        theirs.add(new RespClient(port));
         ours.add(server.connect());
       }
       for (int done = 0; done < CALLS; done += CALLS_PER_ROUND) {

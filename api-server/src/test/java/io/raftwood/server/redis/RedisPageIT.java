@@ -3,11 +3,10 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.redis.machine.RedisServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ class RedisPageIT {
     int port = FreePorts.take(1).get(0);
     RedisServer redis = RedisServer.start(program.get(), directory, "--port", "" + port);
     try (redis;
-        RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+        RespClient client = new RespClient(port)) {
       assumeTrue(client.ask("INFO").contains("redis_version:7.0."), "this Redis is not 7.0");
       List<String> all = new ArrayList<>(RedisPageTest.commands(client));
       // Redis has it only when it runs as a Sentinel.

@@ -2,14 +2,13 @@ package io.raftwood.server.redis;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.redis.machine.RedisServer;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +53,7 @@ class ScriptComparisonIT {
   }
 
   private static String replies(int port, String protocol, String script) throws IOException {
-    try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+    try (RespClient client = new RespClient(port)) {
       client.ask("HELLO", protocol);
       return client
           .send(RespClient.request("EVAL", script, "1", "key", "argument"))

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
@@ -11,8 +12,6 @@ import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.session.NodeView;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -105,7 +104,7 @@ public final class TestRedis implements AutoCloseable {
   }
 
   public RespClient connect() throws IOException {
-    return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port()));
+    return new RespClient(port());
   }
 
   void stop() throws InterruptedException {

@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;

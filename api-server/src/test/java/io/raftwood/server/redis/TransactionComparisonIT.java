@@ -3,14 +3,13 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.redis.machine.RedisServer;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,7 +137,7 @@ class TransactionComparisonIT {
 
   private static Optional<RespClient> connect(int port) {
     try {
-      return Optional.of(new RespClient(new Socket(InetAddress.getLoopbackAddress(), port)));
+      return Optional.of(new RespClient(port));
     } catch (IOException e) {
       return Optional.empty();
     }

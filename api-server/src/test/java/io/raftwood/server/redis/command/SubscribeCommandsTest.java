@@ -1,14 +1,14 @@
 package io.raftwood.server.redis.command;
 
-import static io.raftwood.server.redis.RespClient.request;
+import static io.raftwood.bench.client.RespClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.raftwood.server.redis.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.Dialogue;
-import io.raftwood.server.redis.RespClient;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

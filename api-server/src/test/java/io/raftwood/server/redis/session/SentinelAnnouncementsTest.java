@@ -2,9 +2,9 @@ package io.raftwood.server.redis.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;
@@ -16,7 +17,6 @@ import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
 import java.util.List;

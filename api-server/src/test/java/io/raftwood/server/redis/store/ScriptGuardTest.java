@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
@@ -18,7 +19,6 @@ import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.Dialogue;
-import io.raftwood.server.redis.RespClient;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

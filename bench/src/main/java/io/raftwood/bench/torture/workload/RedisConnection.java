@@ -1,25 +1,25 @@
 package io.raftwood.bench.torture.workload;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import io.raftwood.bench.client.RespClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** A client of Redis at one node. It connects when it is asked, and again after a failure. */
+/**
+ * A {@link RespClient} for one node that decodes replies. It connects on first use, and again after
+ * a failure.
+ */
 final class RedisConnection implements AutoCloseable {
   private final InetSocketAddress node;
   private final int timeoutMillis;
   private Socket socket = new Socket();
-  private DataInputStream replies = new DataInputStream(DataInputStream.nullInputStream());
+  private Optional<RespClient> client = Optional.empty();
 
   /** Waits for each reply for at most {@code timeout}. */
   RedisConnection(InetSocketAddress node, Duration timeout) {
@@ -65,23 +65,12 @@ final class RedisConnection implements AutoCloseable {
   /** Sends {@code calls}, whose replies are for {@link #poll}. */
   void send(String... calls) throws IOException {
     connect();
-    String lines = String.join("\r\n", calls) + "\r\n";
-    socket.getOutputStream().write(lines.getBytes(StandardCharsets.US_ASCII));
+    connected().send(String.join("\r\n", calls) + "\r\n");
   }
 
   /** The next reply or message, if it begins within {@code time}. */
   Optional<Object> poll(Duration time) throws IOException {
-    socket.setSoTimeout((int) time.toMillis());
-    try {
-      replies.mark(1);
-      replies.readByte();
-      replies.reset();
-    } catch (SocketTimeoutException e) {
-      return Optional.empty();
-    } finally {
-      socket.setSoTimeout(timeoutMillis);
-    }
-    return Optional.of(reply());
+    return connected().awaitInput(time) ? Optional.of(reply()) : Optional.empty();
   }
 
   /** Tells the node that nothing more will be sent. */
@@ -99,19 +88,22 @@ final class RedisConnection implements AutoCloseable {
   }
 
   private void connect() throws IOException {
-    if (socket.isConnected() && !socket.isClosed()) {
+    if (client.isPresent()) {
       return;
     }
     socket = new Socket();
-    socket.setTcpNoDelay(true);
-    socket.setSoTimeout(timeoutMillis);
     socket.connect(node, timeoutMillis);
-    replies = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+    client = Optional.of(new RespClient(socket));
+    socket.setSoTimeout(timeoutMillis);
+  }
+
+  private RespClient connected() throws IOException {
+    return client.orElseThrow(() -> new EOFException("not connected"));
   }
 
   private Object reply() throws IOException {
-    String line = line();
-    String rest = line.substring(1);
+    String line = connected().line();
+    String rest = line.substring(1).stripTrailing();
     return switch (line.charAt(0)) {
       case '+' -> rest;
       case '-' -> new Refusal(rest);
@@ -123,10 +115,7 @@ final class RedisConnection implements AutoCloseable {
   }
 
   private String bulk(int length) throws IOException {
-    byte[] bytes = new byte[length];
-    replies.readFully(bytes);
-    line();
-    return new String(bytes, StandardCharsets.US_ASCII);
+    return connected().bytes(length + 2).substring(0, length);
   }
 
   private List<Object> list(int size) throws IOException {
@@ -137,21 +126,9 @@ final class RedisConnection implements AutoCloseable {
     return parts;
   }
 
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    int next = replies.read();
-    while (next >= 0 && next != '\n') {
-      line.append((char) next);
-      next = replies.read();
-    }
-    if (next < 0) {
-      throw new EOFException("the node has ended the connection");
-    }
-    return line.substring(0, Math.max(0, line.length() - 1));
-  }
-
   @Override
   public void close() {
+    client = Optional.empty();
     try {
       socket.close();
     } catch (IOException e) {

@@ -1,21 +1,27 @@
-package io.raftwood.server.redis;
+package io.raftwood.bench.client;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
-/** A small client of Redis' protocol. Text is ISO 8859-1, replies are as they came. */
+/**
+ * A blocking RESP client on one connection. Text is ISO 8859-1, one character per byte, and replies
+ * are returned undecoded. Not thread-safe.
+ */
 public final class RespClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
 
   private final Socket socket;
   private final InputStream in;
 
-  /** Speaks on {@code socket}. */
+  /** Takes over a connected socket, and sets its read timeout to one minute. */
   public RespClient(Socket socket) throws IOException {
     this.socket = socket;
     socket.setTcpNoDelay(true);
@@ -23,7 +29,19 @@ public final class RespClient implements AutoCloseable {
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  /** The bytes of a request. */
+  /** Connects to a port on loopback. */
+  public RespClient(int port) throws IOException {
+    this(new Socket(InetAddress.getLoopbackAddress(), port));
+  }
+
+  /** Sends one request to a port on loopback, over a connection of its own. */
+  public static String askOnce(int port, String... arguments) throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      return client.ask(arguments);
+    }
+  }
+
+  /** Encodes a request. */
   public static String request(String... arguments) {
     StringBuilder request = new StringBuilder("*" + arguments.length + "\r\n");
     for (String argument : arguments) {
@@ -44,18 +62,34 @@ public final class RespClient implements AutoCloseable {
     return this;
   }
 
-  /** Sends no more. */
+  /** Half-closes the connection, which ends the server's input. */
   public RespClient endInput() throws IOException {
     socket.shutdownOutput();
     return this;
   }
 
-  /** Whether something has come that was not read yet. */
+  /** Whether unread bytes have arrived. */
   public boolean hasInput() throws IOException {
     return in.available() > 0;
   }
 
-  /** One reply with all that belongs to it. */
+  /** Waits for an unread byte; false if none arrives within {@code time}. */
+  public boolean awaitInput(Duration time) throws IOException {
+    int timeout = socket.getSoTimeout();
+    socket.setSoTimeout((int) time.toMillis());
+    try {
+      in.mark(1);
+      bytes(1);
+      in.reset();
+      return true;
+    } catch (SocketTimeoutException e) {
+      return false;
+    } finally {
+      socket.setSoTimeout(timeout);
+    }
+  }
+
+  /** Reads one reply, including its nested elements. */
   public String reply() throws IOException {
     String line = line();
     long count =
@@ -73,7 +107,7 @@ public final class RespClient implements AutoCloseable {
     return reply.toString();
   }
 
-  /** So many bytes. */
+  /** Reads exactly {@code count} bytes. */
   public String bytes(int count) throws IOException {
     byte[] read = in.readNBytes(count);
     if (read.length < count) {
@@ -82,12 +116,13 @@ public final class RespClient implements AutoCloseable {
     return new String(read, StandardCharsets.ISO_8859_1);
   }
 
-  /** All that comes until the server closes the connection. */
+  /** Reads until the server closes the connection. */
   public String rest() throws IOException {
     return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
   }
 
-  private String line() throws IOException {
+  /** Reads one line, including its CRLF. */
+  public String line() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     int next;
     do {
