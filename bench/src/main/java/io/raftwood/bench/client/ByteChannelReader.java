@@ -44,7 +44,7 @@ final class ByteChannelReader {
     return bytes;
   }
 
-  /** Everything up to the end of the connection. */
+  /** Reads until the peer closes the connection. */
   byte[] rest(long deadline) throws IOException {
     StringBuilder text = new StringBuilder();
     try {

@@ -12,8 +12,8 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A TCP connection whose every step ends at a deadline on {@link System#nanoTime()}, writes
- * included. Not thread-safe.
+ * A TCP connection on which every operation, writes included, has a deadline on {@link
+ * System#nanoTime()}. Not thread-safe.
  */
 final class DeadlineChannel implements Closeable {
   private final SocketChannel channel;

@@ -30,7 +30,7 @@ final class HttpConnection implements Closeable {
     return reusable;
   }
 
-  /** Sends {@code request} and reads the answer; a failure leaves the connection useless. */
+  /** Sends {@code request} and reads the response; a failure leaves the connection useless. */
   HttpReply exchange(byte[] request, long deadline) throws IOException {
     reusable = false;
     channel.write(ByteBuffer.wrap(request), deadline);

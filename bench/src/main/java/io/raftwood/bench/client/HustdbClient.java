@@ -12,7 +12,7 @@ import java.util.Optional;
  * A blocking client of one node over one keep-alive connection, opened when first needed and again
  * after it broke. Keys and values are raw bytes and travel unchanged. Never retries by itself.
  *
- * <p>Not thread-safe. Every call ends within the time-out, whatever the server does.
+ * <p>Not thread-safe. Every call ends within the timeout, whatever the server does.
  */
 public final class HustdbClient implements Closeable {
   private static final byte[] NO_BODY = new byte[0];
@@ -31,12 +31,10 @@ public final class HustdbClient implements Closeable {
     this.timeout = timeout;
   }
 
-  /** Stores a value. */
   public KvResponse put(byte[] key, byte[] value, RequestDetails options) {
     return call("PUT", "/put", key, value, options);
   }
 
-  /** Reads a record. */
   public KvResponse get(byte[] key, RequestDetails options) {
     return call("GET", "/get", key, NO_BODY, options);
   }
@@ -46,7 +44,6 @@ public final class HustdbClient implements Closeable {
     return call("GET", "/exist", key, NO_BODY, options);
   }
 
-  /** Removes a record. */
   public KvResponse del(byte[] key, RequestDetails options) {
     return call("GET", "/del", key, NO_BODY, options);
   }
@@ -55,7 +52,7 @@ public final class HustdbClient implements Closeable {
    * Sends any other request.
    *
    * @param target path and query, sent as it is
-   * @throws IOException if no whole answer came in time
+   * @throws IOException if no whole response came in time
    */
   public HttpReply request(String method, String target, byte[] body) throws IOException {
     return request(method, target, List.of(), body);
@@ -75,7 +72,7 @@ public final class HustdbClient implements Closeable {
   }
 
   /**
-   * Sends any request and says what its answer means.
+   * Sends any request and classifies its response.
    *
    * @param target path and query, sent as it is
    * @param write whether the request can change anything
@@ -156,7 +153,7 @@ public final class HustdbClient implements Closeable {
         connection.get().close();
       }
     } catch (IOException e) {
-      // Nothing was buffered and the answer is known: how the socket ended says nothing more.
+      // The outcome is already known and nothing is buffered, so a failed close changes nothing.
     } finally {
       connection = Optional.empty();
     }

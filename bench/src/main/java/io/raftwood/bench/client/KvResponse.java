@@ -4,19 +4,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a call on a record ended.
+ * The outcome of a request for a record.
  *
- * @param meaning what it means for the record
- * @param reply the response, if one came whole
- * @param detail for people: status and {@code Error} token, or what broke
+ * @param reply the response, if a complete one arrived
+ * @param detail for reports: the status and {@code Error} token, or the failure
  */
 public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String detail) {
   private static final Set<String> CERTAINLY_NOT_PROPOSED =
       Set.of("no-quorum", "overloaded", "disk-full");
 
-  /** What an answer means. */
+  /** What a response implies for the record. */
   public enum Meaning {
-    /** It happened; a read found the record. */
+    /** The request succeeded; a read found the record. */
     OK,
     /** There is no such record; nothing changed. */
     ABSENT,
@@ -56,7 +55,7 @@ public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String deta
     return Meaning.UNKNOWN;
   }
 
-  /** A bare 404 or 5xx says nothing of what became of a write. */
+  /** A 404 or 5xx without an {@code Error} token does not show whether a write took effect. */
   private static boolean refused(int status, String token) {
     if (token.equals("outcome-unknown")) {
       return false;
@@ -78,7 +77,7 @@ public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String deta
     return reply.map(HttpReply::body).orElse(new byte[0]);
   }
 
-  /** Whether the answer came from a replica that may lag: header {@code Stale: true}. */
+  /** Whether the response came from a replica that may lag: header {@code Stale: true}. */
   public boolean stale() {
     return reply.flatMap(response -> response.header("Stale")).orElse("").equals("true");
   }

@@ -14,10 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/**
- * An answer of one node that may have no end, line by line, over a connection of its own. Not
- * thread-safe.
- */
+/** A streaming HTTP response, read line by line over a connection of its own. Not thread-safe. */
 public final class LineStream implements Closeable {
   private final Socket socket = new Socket();
   private final byte[] buffer = new byte[65_536];
@@ -53,9 +50,9 @@ public final class LineStream implements Closeable {
   }
 
   /**
-   * The next line; empty if none comes within {@code wait}, or the answer is over.
+   * The next line; empty if none comes within {@code wait}, or the response is over.
    *
-   * @throws IOException when it breaks off
+   * @throws IOException if the response is truncated
    */
   public Optional<String> next(Duration wait) throws IOException {
     long end = System.nanoTime() + wait.toNanos();
@@ -77,7 +74,7 @@ public final class LineStream implements Closeable {
       }
       response.take(ByteBuffer.wrap(buffer, 0, count));
     } catch (SocketTimeoutException e) {
-      // Nothing has come.
+      // No data has arrived.
     }
   }
 
@@ -86,7 +83,7 @@ public final class LineStream implements Closeable {
     return response.ended() && waiting.isEmpty();
   }
 
-  /** The status; 0 while nothing has come. */
+  /** The status; 0 until it has arrived. */
   public int status() {
     return response.begun() ? response.status() : 0;
   }

@@ -23,7 +23,7 @@ public final class PercentEncoding {
     return text.toString();
   }
 
-  /** The same for the UTF-8 bytes of {@code text}. */
+  /** Encodes the UTF-8 bytes of {@code text}. */
   public static String encode(String text) {
     return encode(text.getBytes(StandardCharsets.UTF_8));
   }

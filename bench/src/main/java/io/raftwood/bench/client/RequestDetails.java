@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What may be said with a call beside key and value. Immutable.
+ * The options of a request. Immutable.
  *
  * @param expectedVersion {@code ver}: the version that the record must have
  * @param ttlSeconds {@code ttl}
@@ -16,34 +16,32 @@ public record RequestDetails(
     OptionalLong ttlSeconds,
     Optional<String> consistency,
     Optional<String> idempotencyKey) {
-  /** Nothing said. */
+  /** No options. */
   public static final RequestDetails NONE =
       new RequestDetails(
           OptionalLong.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty());
 
-  /** The same with {@code ver}; 0 = unconditional, nothing is sent. */
+  /** A copy with {@code ver}; 0 makes the request unconditional, and is not sent. */
   public RequestDetails withExpectedVersion(long version) {
     OptionalLong expected = version == 0 ? OptionalLong.empty() : OptionalLong.of(version);
     return new RequestDetails(expected, ttlSeconds, consistency, idempotencyKey);
   }
 
-  /** The same with {@code ttl}. */
   public RequestDetails withTtlSeconds(long seconds) {
     return new RequestDetails(
         expectedVersion, OptionalLong.of(seconds), consistency, idempotencyKey);
   }
 
-  /** The same with {@code consistency}. */
   public RequestDetails withConsistency(String level) {
     return new RequestDetails(expectedVersion, ttlSeconds, Optional.of(level), idempotencyKey);
   }
 
-  /** The same with an idempotency key, of visible ASCII characters. */
+  /** A copy with an idempotency key, which must be visible ASCII. */
   public RequestDetails withIdempotencyKey(String key) {
     return new RequestDetails(expectedVersion, ttlSeconds, consistency, Optional.of(key));
   }
 
-  /** The part of the query behind the key. */
+  /** The query parameters that follow the key. */
   String query() {
     StringBuilder query = new StringBuilder();
     expectedVersion.ifPresent(version -> query.append("&ver=").append(version));

@@ -5,16 +5,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
 
-/**
- * Takes an answer of HTTP/1.1 that may have no end apart into lines, however its bytes arrive. Not
- * thread-safe.
- */
+/** An incremental parser that splits a streaming HTTP/1.1 response into lines. Not thread-safe. */
 public final class ResponseLines {
   private static final int HEAD_MAX = 16_384;
 
   private final Lines lines;
 
-  /** A line of the answer's head, or between its chunks. */
+  /** The current status line, header line or chunk header. */
   private final StringBuilder frame = new StringBuilder();
 
   private byte[] line = new byte[512];
@@ -27,10 +24,10 @@ public final class ResponseLines {
   /** How much is left of the chunk, or of the body. */
   private long left = Long.MAX_VALUE;
 
-  /** Takes lines. */
+  /** A consumer of lines. */
   @FunctionalInterface
   public interface Lines {
-    /** A line is the first {@code length} of {@code bytes}, which are used again afterwards. */
+    /** The line is the first {@code length} of {@code bytes}. The caller reuses the array. */
     void take(byte[] bytes, int length);
   }
 
@@ -44,12 +41,12 @@ public final class ResponseLines {
     ENDED
   }
 
-  /** Hands the lines of the body to {@code lines}; the last one needs no end. */
+  /** Hands the lines of the body to {@code lines}; the last one needs no terminator. */
   public ResponseLines(Lines lines) {
     this.lines = lines;
   }
 
-  /** The status; 0 while it is not there. */
+  /** The status; 0 until it has arrived. */
   public int status() {
     return status;
   }
@@ -64,12 +61,12 @@ public final class ResponseLines {
     return part.compareTo(Part.HEADERS) > 0;
   }
 
-  /** Whether all of the answer is there. */
+  /** Whether the response is complete. */
   public boolean ended() {
     return part == Part.ENDED;
   }
 
-  /** Takes what has arrived. */
+  /** Parses the bytes that have arrived. */
   public void take(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
       if (part == Part.CONTENT) {
@@ -158,7 +155,7 @@ public final class ResponseLines {
       case "content-length" -> left = number(value, 10);
       case "error" -> error = value;
       default -> {
-        // Nothing else matters here.
+        // Other headers are ignored.
       }
     }
   }

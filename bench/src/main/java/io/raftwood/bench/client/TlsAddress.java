@@ -10,18 +10,17 @@ public final class TlsAddress extends InetSocketAddress {
 
   private final transient Optional<SSLContext> context;
 
-  /** Without a context nobody can connect to it yet. */
+  /** Connecting needs a context, which {@link #with} can add later. */
   public TlsAddress(String host, int port, Optional<SSLContext> context) {
     super(host, port);
     this.context = context;
   }
 
-  /** With the context to connect by. */
+  /** A copy that connects with {@code own}. */
   public TlsAddress with(SSLContext own) {
     return new TlsAddress(getHostString(), getPort(), Optional.of(own));
   }
 
-  /** The context to connect by. */
   SSLContext context() {
     return context.orElseThrow();
   }

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLParameters;
 
-/** TLS; the handshake happens in the first calls. */
+/** A {@link Wire} with TLS. The first reads and writes perform the handshake. */
 final class TlsWire implements Wire {
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -67,8 +67,9 @@ final class TlsWire implements Wire {
   }
 
   /**
-   * Whether a step has brought bytes, or may have. The socket is asked only for the {@code first}
-   * ones or the rest of a record: to find it empty would cost each answer a system call more.
+   * Whether decrypted bytes have arrived, or may have. Reads the socket only for the {@code first}
+   * bytes or the rest of a record, since finding it empty would cost each response another system
+   * call.
    */
   private boolean hasClear(boolean first) throws IOException {
     return clear.hasRemaining() || ((first || received.position() > 0) && advance());
@@ -91,7 +92,7 @@ final class TlsWire implements Wire {
     return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
   }
 
-  /** Does the next thing that the protocol wants; whether there was one that could be done. */
+  /** Performs the next step that TLS requires; false if none is possible now. */
   private boolean advance() throws IOException {
     HandshakeStatus wanted = engine.getHandshakeStatus();
     if (wanted == HandshakeStatus.NEED_TASK) {
@@ -128,7 +129,7 @@ final class TlsWire implements Wire {
     return count > 0;
   }
 
-  /** Writes what is encrypted; whether all has gone. */
+  /** Writes the encrypted bytes; true if all were sent. */
   private boolean sent() throws IOException {
     sending.flip();
     try {

@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 
-/** What goes over a socket that does not block, encrypted or not. Not thread-safe. */
+/** The byte stream of a non-blocking socket, with or without TLS. Not thread-safe. */
 public interface Wire {
-  /** As much of {@code bytes} as can go now. */
+  /** Writes as much of {@code bytes} as is possible without blocking. */
   void write(ByteBuffer bytes) throws IOException;
 
   /** Reads what is there into {@code bytes}; -1 at the end. */
   int read(ByteBuffer bytes) throws IOException;
 
-  /** Whether the last read left something that no selector will tell of. */
+  /** Whether the last read left buffered bytes, which a selector will not report. */
   boolean hasMore();
 
   /**
@@ -24,14 +24,14 @@ public interface Wire {
    */
   int awaited(boolean unsent);
 
-  /** The way to {@code address} through {@code socket}, which is or will be connected to it. */
+  /** A wire over {@code socket}, which is or will be connected to {@code address}. */
   static Wire to(InetSocketAddress address, SocketChannel socket) throws IOException {
     return address instanceof TlsAddress encrypted
         ? new TlsWire(socket, encrypted)
         : new Plain(socket);
   }
 
-  /** The socket itself. */
+  /** A wire without TLS. */
   record Plain(SocketChannel socket) implements Wire {
     @Override
     public void write(ByteBuffer bytes) throws IOException {

@@ -3,8 +3,8 @@ package io.raftwood.bench.history;
 import java.util.Optional;
 
 /**
- * What a client asked of one record, or of one entry of a tree. An entry of a tree is a record
- * whose version is always 1: trees have no versions of that kind.
+ * A client's request for one record or tree entry. Trees have no record versions, so an entry is
+ * modelled as a record whose version is always 1.
  */
 public sealed interface Action {
   /** Reads value and version. */
@@ -25,11 +25,7 @@ public sealed interface Action {
    */
   record Delete(long expectedVersion) implements Action {}
 
-  /**
-   * Adds an entry of a tree; what is there stays.
-   *
-   * @param value the value
-   */
+  /** Adds an entry to a tree, unless its key exists. */
   record Insert(String value) implements Action {}
 
   /**

@@ -43,7 +43,7 @@ final class EventList {
     unlink(call.match);
   }
 
-  /** Puts it back; calls must be put back in the reverse order of lifting. */
+  /** Undoes {@link #lift}; calls must be restored in the reverse order of lifting. */
   void unlift(Event call) {
     relink(call.match);
     relink(call);
@@ -83,7 +83,7 @@ final class EventList {
       return !call;
     }
 
-    /** The next event in the list; never {@code null} behind a call. */
+    /** The next event in the list; never {@code null} after a call. */
     Event next() {
       return next;
     }

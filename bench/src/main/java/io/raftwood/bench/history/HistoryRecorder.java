@@ -26,7 +26,6 @@ public final class HistoryRecorder {
   private final Set<Invocation> open = new LinkedHashSet<>();
   private final List<Operation> finished = new ArrayList<>();
 
-  /** A recorder on the machine's monotonic clock. */
   public HistoryRecorder() {
     this(System::nanoTime);
   }
@@ -37,7 +36,10 @@ public final class HistoryRecorder {
     this.origin = clock.getAsLong();
   }
 
-  /** Notes that {@code client} is about to send a request; call before the first byte. */
+  /**
+   * Records that {@code client} is about to send a request; call this before sending the first
+   * byte.
+   */
   public Invocation invoke(int client, String key, Action action) {
     Invocation call = new Invocation(client, key, action, clock.getAsLong() - origin);
     synchronized (this) {
@@ -51,7 +53,7 @@ public final class HistoryRecorder {
     return definite.get();
   }
 
-  /** Everything recorded so far in order of invocation; calls without an answer are unknown. */
+  /** Everything recorded so far in order of invocation; calls without a response are unknown. */
   public synchronized List<Operation> operations() {
     List<Operation> all = new ArrayList<>(finished);
     open.forEach(
@@ -79,7 +81,7 @@ public final class HistoryRecorder {
     finished.add(call.operation(returnedAt, outcome));
   }
 
-  /** One operation under way. */
+  /** An operation in flight. */
   public final class Invocation {
     private final int client;
     private final String key;
@@ -93,7 +95,7 @@ public final class HistoryRecorder {
       this.invokedAt = invokedAt;
     }
 
-    /** Notes the outcome, once; call after the last byte of the answer. */
+    /** Records the outcome, once; call after the last byte of the response. */
     public void complete(OperationOutcome outcome) {
       long now = clock.getAsLong() - origin;
       boolean unknown = outcome instanceof OperationOutcome.Unknown;

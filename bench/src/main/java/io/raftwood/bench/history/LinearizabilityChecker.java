@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * RegisterModel} explains. Records are independent and checked one by one; all start absent.
  *
  * <p>Operations of unknown outcome may have happened at any time after their invocation, or never;
- * reads without an answer and operations that certainly failed are left out. Deterministic apart
+ * reads without a response and operations that certainly failed are left out. Deterministic apart
  * from the time limit.
  */
 public final class LinearizabilityChecker {

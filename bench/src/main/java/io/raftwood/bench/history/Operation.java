@@ -7,13 +7,13 @@ import java.util.OptionalLong;
 /**
  * One operation as its client saw it.
  *
- * @param client who asked; a client asks one thing at a time
+ * @param client the sender, which has one request in flight at a time
  * @param key the record
- * @param action what was asked
+ * @param action the request
  * @param invokedAt nanoseconds of the run's monotonic clock, taken before the first byte was sent
- * @param returnedAt the same clock, taken after the last byte of the answer; empty when the
+ * @param returnedAt the same clock, taken after the last byte of the response; empty when the
  *     operation was still open at the end of the run or its outcome is unknown
- * @param outcome what came back
+ * @param outcome the result
  */
 public record Operation(
     int client,
@@ -33,7 +33,7 @@ public record Operation(
     }
   }
 
-  /** The same operation as it stood at {@code time}: open, if its answer came later. */
+  /** This operation as of {@code time}: open, if its response came later. */
   Operation asOf(long time) {
     if (returnedAt.isEmpty() || returnedAt.getAsLong() <= time) {
       return this;

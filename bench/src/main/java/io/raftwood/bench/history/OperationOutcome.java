@@ -2,10 +2,10 @@ package io.raftwood.bench.history;
 
 import java.util.Optional;
 
-/** What a client was told, or what it does not know. */
+/** The outcome of an operation, as far as its client knows. */
 public sealed interface OperationOutcome {
   /**
-   * It happened.
+   * The operation succeeded.
    *
    * @param version of the record: after a put, before a delete, as read by a get
    * @param value what a get read; empty for writes
@@ -22,13 +22,13 @@ public sealed interface OperationOutcome {
    */
   record VersionMismatch(long current) implements OperationOutcome {}
 
-  /** Something else than what was expected is there; nothing changed. */
+  /** The stored entry is not the expected one; nothing changed. */
   record Kept() implements OperationOutcome {}
 
-  /** It may have happened, may happen later, or never. */
+  /** The operation may have taken effect, or may do so later, or never. */
   record Unknown() implements OperationOutcome {}
 
-  /** It certainly did not happen and never will. */
+  /** The operation had no effect and never will. */
   record Failed() implements OperationOutcome {}
 
   /** A write that happened and left the record at {@code version} (or deleted that version). */
@@ -41,7 +41,7 @@ public sealed interface OperationOutcome {
     return new Done(version, Optional.of(value));
   }
 
-  /** Whether the answer says what happened: neither unknown nor failed. */
+  /** Whether the outcome is neither unknown nor failed. */
   default boolean definite() {
     return !(this instanceof Unknown) && !(this instanceof Failed);
   }

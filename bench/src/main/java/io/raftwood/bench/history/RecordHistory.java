@@ -14,10 +14,10 @@ import java.util.Set;
  * One record's operations, prepared for the search: what cannot matter is dropped, what cannot be
  * told apart is made equal.
  *
- * <p>A value that nobody read or expected is replaced by one placeholder: no answer depends on it.
- * Open operations that then ask for the same are interchangeable: all stay open for ever, so
- * whatever a later one explains, the earliest explains too. The search therefore takes them in
- * order of invocation ({@link OpenWrite#predecessor()}), which turns 2^n subsets into n + 1.
+ * <p>A value that nobody read or expected is replaced by one placeholder: no response depends on
+ * it. Open operations that are then equal are interchangeable: all stay open for ever, so whatever
+ * a later one explains, the earliest explains too. The search therefore takes them in order of
+ * invocation ({@link OpenWrite#predecessor()}), which turns 2^n subsets into n + 1.
  */
 final class RecordHistory {
   private final List<Operation> responded = new ArrayList<>();
@@ -63,7 +63,10 @@ final class RecordHistory {
     return open;
   }
 
-  /** Whether the operation can tell anything: it has an answer, or may have changed something. */
+  /**
+   * Whether the operation constrains the history: it has a response, or may have changed the
+   * record.
+   */
   static boolean matters(Operation operation) {
     return operation.outcome().definite()
         || (operation.outcome() instanceof OperationOutcome.Unknown
@@ -127,15 +130,15 @@ final class RecordHistory {
   }
 
   /**
-   * A write without an answer.
+   * A write without a response.
    *
-   * @param action what was asked, made canonical
-   * @param invokedAt it cannot have happened earlier
-   * @param predecessor index of the next earlier open write that asks for the same, or -1
-   * @param versions the versions that it can have made, empty = any
+   * @param action the request, made canonical
+   * @param invokedAt the earliest time at which it can have taken effect
+   * @param predecessor index of the latest earlier open write with an equal action, or -1
+   * @param versions the versions that it can have produced, empty = any
    */
   record OpenWrite(Action action, long invokedAt, int predecessor, Set<Long> versions) {
-    /** Whether it can have led to {@code state}. */
+    /** Whether this write can have produced {@code state}. */
     boolean canMake(RegisterModel.State state) {
       return versions.isEmpty() || versions.contains(state.version());
     }

@@ -1,8 +1,8 @@
 package io.raftwood.bench.history;
 
 /**
- * What one client alone would see of one hustdb record: versions start at 1, rise by 1 with each
- * overwrite (after 4,294,967,295 comes 1) and are forgotten by a delete. Pure functions.
+ * The sequential model of a hustdb record: versions start at 1, rise by 1 with each overwrite
+ * (after 4,294,967,295 comes 1) and are forgotten by a delete. Pure functions.
  */
 public final class RegisterModel {
   /** The largest version. */
@@ -13,7 +13,9 @@ public final class RegisterModel {
 
   private RegisterModel() {}
 
-  /** What {@code action} does to a record in {@code state}, and what its client is told. */
+  /**
+   * What {@code action} does to a record in {@code state}, and the outcome that its client sees.
+   */
   public static Step apply(State state, Action action) {
     if (action instanceof Action.Put put) {
       return put(state, put);
@@ -70,11 +72,6 @@ public final class RegisterModel {
     }
   }
 
-  /**
-   * One transition.
-   *
-   * @param next the state afterwards
-   * @param outcome what the client is told
-   */
+  /** A transition: the next state, and the outcome that the client sees. */
   public record Step(State next, OperationOutcome outcome) {}
 }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks for an order that explains one record's operations: Wing and Gong's search with Lowe's
- * cache of visited configurations, as in porcupine. Operations with an answer come from an {@link
- * EventList}; open writes are tried only where no answered operation fits, so that a long tail of
- * them costs nothing while the rest explains itself. Found as soon as every answer is explained:
- * the open writes that are left never happened.
+ * The search for a linearization of one record's operations: Wing and Gong's search with Lowe's
+ * cache of visited configurations, as in porcupine. Operations with a response come from an {@link
+ * EventList}; open writes are tried only where no completed operation fits, so that a long tail of
+ * them costs nothing while the rest explains itself. The search succeeds as soon as every response
+ * is explained: the open writes that are left never happened.
  *
  * <p>Not thread-safe; one search for each instance.
  */
@@ -34,9 +34,9 @@ final class RegisterSearch {
   private long fingerprint;
   private long steps;
 
-  /** What a search can end with. */
+  /** The result of a search. */
   enum Result {
-    /** Every answer is explained. */
+    /** Every response is explained. */
     FOUND,
     /** There is no such order. */
     IMPOSSIBLE,
@@ -57,7 +57,6 @@ final class RegisterSearch {
     this.cursor = events.first();
   }
 
-  /** Number of transitions tried. */
   long steps() {
     return steps;
   }
@@ -76,7 +75,9 @@ final class RegisterSearch {
     return Result.FOUND;
   }
 
-  /** Places the operation at the cursor if its answer fits, else looks further; never stuck. */
+  /**
+   * Places the operation at the cursor if its response fits, and otherwise advances. Never stuck.
+   */
   private boolean tryCall() {
     Operation operation = responded.get(cursor.id);
     Step step = RegisterModel.apply(state, operation.action());
@@ -92,7 +93,9 @@ final class RegisterSearch {
     return true;
   }
 
-  /** At a return nothing answered fits any more: places the next open write that helps. */
+  /**
+   * At a return event no completed operation fits any more, so places the next useful open write.
+   */
   private boolean tryNextOpen() {
     while (openCursor < open.size() && open.get(openCursor).invokedAt() <= cursor.time) {
       int candidate = openCursor++;
@@ -178,7 +181,7 @@ final class RegisterSearch {
   /**
    * One decision.
    *
-   * @param id what was placed: an answered operation, or behind them an open write
+   * @param id what was placed: a completed operation or, numbered after those, an open write
    * @param at where the cursor stood
    * @param openCursor the next open write to try there
    * @param before the state before it

@@ -4,7 +4,7 @@ import io.raftwood.bench.history.RegisterModel.State;
 import io.raftwood.bench.history.RegisterModel.Step;
 import java.util.Optional;
 
-/** What one client alone would see when it changes one entry of a tree. Pure functions. */
+/** The sequential model of a tree entry. Pure functions. */
 final class TreeEntryModel {
   /** The version of every entry that is there. */
   static final long THERE = 1;

@@ -2,7 +2,7 @@ package io.raftwood.bench.history;
 
 import java.util.List;
 
-/** What a checker says of a history. */
+/** The checker's verdict on a history. */
 public sealed interface Verdict {
   /**
    * There is an order that explains everything.
@@ -16,8 +16,8 @@ public sealed interface Verdict {
    * No order explains one record's operations.
    *
    * @param key the record
-   * @param offender the operation whose answer cannot be explained: without it, what came before is
-   *     linearizable
+   * @param offender the operation whose response cannot be explained: without it, what came before
+   *     is linearizable
    * @param prefixLength number of the record's operations in the shortest prefix that fails
    * @param window the operations of that prefix that matter most, in order of invocation: those
    *     concurrent with the offender or returned shortly before, and what was still open
@@ -40,7 +40,7 @@ public sealed interface Verdict {
   }
 
   /**
-   * The time limit passed first.
+   * The check timed out.
    *
    * @param key the record whose check was cut off
    * @param detail what was tried

@@ -1,8 +1,7 @@
 /**
- * Recorded operations of concurrent clients on hustdb records, and the checker that decides whether
- * they are linearizable.
+ * Histories of concurrent operations on hustdb records, and their linearizability checker.
  *
  * <p>Belongs here: operations, their recording, sequential models, checkers. Does not belong here:
- * how an operation is carried out (see {@code client}), faults, processes.
+ * how an operation is executed (see {@code client}), faults, processes.
  */
 package io.raftwood.bench.history;

@@ -2,7 +2,7 @@ package io.raftwood.bench.torture;
 
 import picocli.CommandLine.Option;
 
-/** What may be asked for of disks and their power. */
+/** The command-line options for disks and power cuts. */
 final class DiskOptions {
   @Option(
       names = "--power-cuts",

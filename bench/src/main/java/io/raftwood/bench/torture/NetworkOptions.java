@@ -2,7 +2,7 @@ package io.raftwood.bench.torture;
 
 import picocli.CommandLine.Option;
 
-/** What may be asked for of the way between nodes. */
+/** The command-line options for the network between nodes. */
 final class NetworkOptions {
   @Option(
       names = "--network",

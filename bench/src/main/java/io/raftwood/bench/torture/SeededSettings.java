@@ -7,19 +7,18 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * What is chosen by the seed alone: settings that make rare things happen often.
+ * The settings that a seed determines, chosen to make rare events frequent.
  *
  * @param servers settings of all nodes
- * @param timeout of clients
+ * @param timeout of clients' requests
  */
 record SeededSettings(Map<String, String> servers, Duration timeout) {
   private static final String ELECTION = "raft.election-timeout";
   private static final int FEW_WORKLOADS = 8;
   private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The choice of {@code seed}. */
   static SeededSettings of(long seed) {
-    // Mixed first: the first choices of a Random are alike for seeds that are near each other.
+    // Mixed first: Random's first values are similar for adjacent seeds.
     Random random = new Random(new SplittableRandom(seed).nextLong());
     Map<String, String> servers = new TreeMap<>();
     servers.put(ELECTION, one(random, "800ms", "1s", "2s"));
@@ -38,8 +37,8 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
   }
 
   /**
-   * The same for so many workloads. Clients that give up early add requests faster than a node that
-   * has just started serves them; with many, it never catches up on a small machine.
+   * These settings, adjusted to the number of workloads. Clients with short timeouts add requests
+   * faster than a restarted node serves them; with many, it never catches up on a small machine.
    */
   SeededSettings forWorkloads(int workloads) {
     return workloads > FEW_WORKLOADS ? new SeededSettings(servers, LONGEST_TIMEOUT) : this;

@@ -162,7 +162,7 @@ public final class TortureCommand implements Callable<Integer> {
     try {
       Path base = base();
       for (long one : wanted) {
-        // What keeps one run from being done, such as a machine that is too busy, may pass.
+        // A run may fail for a transient reason, such as an overloaded machine.
         if (!run(plan(one), one, base.resolve("seed-" + one), reports)) {
           notDone.add(one);
         }
@@ -182,7 +182,7 @@ public final class TortureCommand implements Callable<Integer> {
     return notDone.isEmpty() ? 0 : EXIT_NOT_DONE;
   }
 
-  /** Whether the run could be done; its report joins {@code reports} then. */
+  /** Returns whether the run could be executed, and if so adds its report to {@code reports}. */
   private boolean run(TorturePlan plan, long one, Path directory, List<RunReport> reports)
       throws InterruptedException {
     try {
@@ -230,7 +230,7 @@ public final class TortureCommand implements Callable<Integer> {
     }
   }
 
-  /** Three nodes meet most defects with the least work; some need one that a group is not on. */
+  /** Three nodes find most bugs at the least cost; some bugs need a node outside the group. */
   private int nodes(long one) {
     int needed =
         (faults.isEmpty() ? List.<FaultKind>of() : kinds())

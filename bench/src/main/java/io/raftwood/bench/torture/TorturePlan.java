@@ -12,21 +12,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a run does, apart from its seed.
+ * The parameters of a run, apart from its seed.
  *
  * @param workloads by name
- * @param faults that may strike
+ * @param faults that may be injected
  * @param duration of the load under faults, unless it ends with the last power cut
  * @param rest more time without a fault before each one
- * @param cuts how often the power of all nodes fails instead of {@code faults}; 0 = not so
- * @param writes how many operations are answered at least before the last cut
+ * @param cuts how often the power of all nodes fails instead of {@code faults}; 0 = never
+ * @param writes how many operations must complete before the last cut
  * @param nodes number of nodes
  * @param groups number of data groups
  * @param network where the nodes live
  * @param tls whether nodes speak TLS with each other
- * @param disks what their files lie on
+ * @param disks the kind of disks
  * @param firstPort where free ports are looked for on loopback
- * @param testFaults defects that the servers are to have on purpose
+ * @param testFaults bugs to inject into the servers
  */
 record TorturePlan(
     List<String> workloads,
@@ -42,14 +42,13 @@ record TorturePlan(
     DiskLayer.Choice disks,
     int firstPort,
     List<String> testFaults) {
-  /** Copies the lists. */
   TorturePlan {
     workloads = List.copyOf(workloads);
     faults = List.copyOf(faults);
     testFaults = List.copyOf(testFaults);
   }
 
-  /** Whether any fault needs disks that can be hindered. */
+  /** Whether any fault needs disks that can fail. */
   boolean needsDisks() {
     return cuts > 0 || anyFault(FaultKind.Means.DISKS);
   }
@@ -59,7 +58,7 @@ record TorturePlan(
     return anyFault(FaultKind.Means.CLOCKS);
   }
 
-  /** Whether any fault needs syncs that can be hindered. */
+  /** Whether any fault needs to intercept syncs. */
   boolean needsSyncs() {
     return anyFault(FaultKind.Means.SYNCS);
   }
@@ -74,14 +73,14 @@ record TorturePlan(
     return workloads.contains(Workloads.APPEND);
   }
 
-  /** Whether any workload has clients of Redis. */
+  /** Whether any workload has Redis clients. */
   boolean needsRedis() {
     return workloads.stream().anyMatch(Workloads.OF_REDIS::contains);
   }
 
   /**
-   * Why the cache may forget everything. Processes that are killed forget nothing: their memory is
-   * a file system's. Machines that lose their power do, and the power of all of them fails at once.
+   * Why the cache may lose all data. It survives kills, because it is in a memory file system, but
+   * not a power cut, which hits all nodes at once.
    */
   Optional<String> cacheForgets() {
     return cuts > 0 || faults.contains(FaultKind.POWER_CUT)
@@ -93,7 +92,7 @@ record TorturePlan(
     return faults.stream().anyMatch(kind -> kind.means() == means);
   }
 
-  /** The flags that give the servers' JVMs their defects. */
+  /** The JVM flags that inject bugs into the servers. */
   List<String> jvmFlags() {
     List<String> names = new ArrayList<>(testFaults);
     if (workloads.contains(Workloads.LEVEL)) {

@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * One run: a fresh cluster, load, faults, healing, last looks, verdicts. What it made on this
- * machine is taken away whatever happens, also when the program is told to end.
+ * One torture run: a new cluster, load, faults, healing, final reads and checks. It always cleans
+ * up, also when the program is terminated.
  */
 final class TortureRun {
   private static final int CLIENTS = 2;
@@ -60,7 +60,7 @@ final class TortureRun {
   /**
    * A run below {@code directory}, which is empty.
    *
-   * @param progress is told what is being done
+   * @param progress receives progress messages
    */
   TortureRun(
       TorturePlan plan,
@@ -78,9 +78,9 @@ final class TortureRun {
   }
 
   /**
-   * Runs.
+   * Executes the run.
    *
-   * @throws IOException if it could not be done at all: then nothing is said of the servers
+   * @throws IOException if it could not be executed, which says nothing about the servers
    */
   RunReport run() throws IOException, InterruptedException {
     Files.createDirectories(directory);
@@ -123,7 +123,7 @@ final class TortureRun {
   private Map<String, String> servers(CacheDirectories memory) {
     Map<String, String> servers = new TreeMap<>(settings.servers());
     if (plan.calm()) {
-      // Whatever changes a leader then is a defect.
+      // Any change of leader is then a bug.
       servers.put("raft.prefer-leader", "false");
     }
     if (plan.needsCache()) {
@@ -141,7 +141,7 @@ final class TortureRun {
   private TortureCluster newCluster(
       Network network, Disks disks, CacheDirectories memory, Preloads preloads) {
     Map<String, String> servers = servers(memory);
-    // An address of a namespace of our own is not loopback, but nobody else reaches it.
+    // Our namespaces' addresses are not loopback, but no other host can reach them.
     servers.put("insecure", Boolean.toString(network.limitation().isEmpty()));
     ClusterShape shape =
         new ClusterShape(plan.nodes(), plan.groups(), servers, plan.jvmFlags(), plan.tls());
@@ -215,7 +215,7 @@ final class TortureRun {
     return whole;
   }
 
-  /** Whatever was moved must be where it was at first. */
+  /** Checks that every group has its original voters again. */
   private void placed(TortureCluster cluster, boolean whole) {
     String name = "placement";
     if (!whole) {
@@ -288,7 +288,7 @@ final class TortureRun {
     return kinds;
   }
 
-  /** A run whose faults were all impossible says nothing. */
+  /** A run in which no fault could be injected proves nothing. */
   private void struck(List<FaultKind> possible) {
     String name = "faults";
     List<String> struck =
@@ -316,7 +316,7 @@ final class TortureRun {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The program is ending, and the hook does the same as was done here.
+      // The JVM is shutting down, and the hook repeats this cleanup.
     }
   }
 }

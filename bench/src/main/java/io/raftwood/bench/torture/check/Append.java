@@ -3,17 +3,17 @@ package io.raftwood.bench.torture.check;
 import io.raftwood.bench.json.JsonObject;
 
 /**
- * Something that a client did with a value that is only appended to.
+ * An append to, or a read of, an append-only value.
  *
  * @param key of the value
  * @param piece what was appended, unique, or everything that was read
  * @param change whether it was appended, else read
  * @param invokedAt nanoseconds, before the request was sent
- * @param returnedAt nanoseconds, after the answer; {@link Long#MAX_VALUE} if nobody knows whether
- *     it happened
+ * @param returnedAt nanoseconds, after the response; {@link Long#MAX_VALUE} if the outcome is
+ *     unknown
  */
 public record Append(String key, String piece, boolean change, long invokedAt, long returnedAt) {
-  /** Whether an answer said that it happened. */
+  /** Whether the operation was acknowledged. */
   public boolean known() {
     return returnedAt != Long.MAX_VALUE;
   }

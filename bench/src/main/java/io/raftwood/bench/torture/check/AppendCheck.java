@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Values that begin empty and to which unique pieces are only ever appended. The longest value that
- * was read gives the order of all that happened before it; a history is linearizable if and only if
- * every value is a beginning of the longest one, that consists of pieces that were sent, each once,
- * no acknowledged piece is missing, and the order agrees with time. So this is exact, and needs no
- * search, if the last thing in the history is a read.
+ * The linearizability check for values that begin empty and only get unique pieces appended. The
+ * longest value read orders all earlier appends. A history is linearizable if and only if every
+ * value is a prefix of the longest, the longest has only pieces that were sent, each once, no
+ * acknowledged piece is missing, and the order agrees with real time. The check is exact and needs
+ * no search, provided that the history ends with a read.
  */
 public final class AppendCheck {
   /** Ends every piece. */
@@ -81,7 +81,7 @@ public final class AppendCheck {
         .map(piece -> piece + " is there, which was never sent or was refused");
   }
 
-  /** Whatever had returned before something else was sent is not behind it. */
+  /** An operation that returned before another was sent must not be ordered after it. */
   private static Optional<String> order(
       List<Append> key, Map<String, Integer> places, Map<Integer, Integer> pieces, String longest) {
     List<Placed> all = new ArrayList<>();
@@ -112,6 +112,6 @@ public final class AppendCheck {
     return Optional.empty();
   }
 
-  /** Where something belongs: pieces at odd places, reads between them. */
+  /** An operation's position: appends at odd positions, reads between them. */
   private record Placed(int place, Append what) {}
 }

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A backup of one moment has an unbroken start of a chain of records, each of which was written
- * after the one before it had been acknowledged.
+ * The check that a backup is a point-in-time snapshot: it must hold a prefix of a chain of records,
+ * each written after its predecessor was acknowledged.
  */
 public final class BackupCheck {
   private static final String SERIES = "chain";
@@ -19,7 +19,7 @@ public final class BackupCheck {
     return SlotNames.name(SERIES, number);
   }
 
-  /** What is wrong with a backup that began when so many records were {@code acknowledged}. */
+  /** The violation, if any, in a backup that began after {@code acknowledged} records. */
   public static Optional<String> violation(byte[] backup, int acknowledged) {
     List<String> found =
         SlotNames.findIn(backup).stream()

@@ -1,41 +1,36 @@
 package io.raftwood.bench.torture.check;
 
 /**
- * What one check says of one run.
+ * The result of one check in one run.
  *
  * @param name what was checked
- * @param status the verdict
- * @param detail for people: what was looked at, or what is wrong
+ * @param detail for reports: what was examined, or what is wrong
  */
 public record CheckResult(String name, Status status, String detail) {
   /** A verdict. */
   public enum Status {
-    /** Looked at, nothing wrong. */
+    /** No violation was found. */
     PASSED,
-    /** Something is wrong. */
+    /** A violation was found. */
     FAILED,
-    /** Could not be decided. */
+    /** The check was inconclusive. */
     UNKNOWN,
-    /** This machine, or this choice of options, cannot do it. */
+    /** The machine or the options do not allow the check. */
     SKIPPED
   }
 
-  /** Nothing wrong. */
   public static CheckResult passed(String name, String detail) {
     return new CheckResult(name, Status.PASSED, detail);
   }
 
-  /** Something is wrong. */
   public static CheckResult failed(String name, String detail) {
     return new CheckResult(name, Status.FAILED, detail);
   }
 
-  /** Could not be decided. */
   public static CheckResult unknown(String name, String detail) {
     return new CheckResult(name, Status.UNKNOWN, detail);
   }
 
-  /** Was not done. */
   public static CheckResult skipped(String name, String detail) {
     return new CheckResult(name, Status.SKIPPED, detail);
   }

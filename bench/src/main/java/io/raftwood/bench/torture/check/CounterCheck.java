@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Counters that start at 0 and are only ever raised by 1, where each raise tells the number that it
- * made. Such a history is linearizable if and only if no two raises made the same number, every
- * number that nobody was told can be one of the raises of unknown outcome, and the numbers rise
- * with time: so this is exact, and needs no search.
+ * The linearizability check for counters that start at 0 and whose increments by 1 return the new
+ * value. A history is linearizable if and only if no two increments returned one value, every value
+ * that was never returned can belong to an increment of unknown outcome, and values rise with time.
+ * The check is exact and needs no search.
  */
 public final class CounterCheck {
   private CounterCheck() {}
@@ -76,7 +76,7 @@ public final class CounterCheck {
     return tooEarly(counter, untold, open);
   }
 
-  /** The n-th number that nobody was told needs n open raises that had been sent by then. */
+  /** The n-th value that was never returned needs n open increments that had been sent by then. */
   private static Optional<String> tooEarly(
       List<Observation> counter, List<Long> untold, List<Observation> open) {
     for (int i = 0; i < untold.size(); i++) {

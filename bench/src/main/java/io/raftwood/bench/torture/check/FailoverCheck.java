@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A group whose leader died has another one within two election timeouts. Thread-safe.
+ * The check that a group elects a leader within two election timeouts of its leader's death.
+ * Thread-safe.
  *
- * <p>On a machine that was busy meanwhile a time is told, but not judged.
+ * <p>If the machine was overloaded meanwhile, the time is reported but not evaluated.
  */
 public final class FailoverCheck {
-  /** Whoever wakes up later than that has waited for a processor, and so may the servers. */
+  /** A thread that wakes up later than this has waited for a CPU, and so may the servers have. */
   private static final Duration BUSY = Duration.ofMillis(50);
 
   private final Duration limit;
@@ -19,18 +20,17 @@ public final class FailoverCheck {
   private final List<String> late = new ArrayList<>();
   private int busy;
 
-  /** For servers with this election timeout. */
   public FailoverCheck(Duration electionTimeout) {
     this.limit = electionTimeout.multipliedBy(2);
   }
 
   /**
-   * Notes one death.
+   * Records one failover.
    *
-   * @param what group and node, for people
-   * @param time from the death until another node led
-   * @param delay by which a thread of this process woke up too late meanwhile
-   * @return the time, for people
+   * @param what the group and node, for reports
+   * @param time from the kill until another node led
+   * @param delay by which a thread of this process woke up late meanwhile
+   * @return the time, as text
    */
   public synchronized String took(String what, Duration time, Duration delay) {
     String text = seconds(time);
@@ -45,7 +45,6 @@ public final class FailoverCheck {
     return text;
   }
 
-  /** The verdict. */
   public synchronized CheckResult result() {
     String name = "failover: within two election timeouts";
     String others = busy == 0 ? "" : "; not judged as this machine was busy: " + busy;

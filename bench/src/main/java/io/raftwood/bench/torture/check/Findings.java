@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A check that is made many times while a run lasts. Thread-safe. */
+/** The accumulated results of a check that is repeated during a run. Thread-safe. */
 public final class Findings {
   private final String name;
   private final String unit;
@@ -17,7 +17,7 @@ public final class Findings {
     this.unit = unit;
   }
 
-  /** Adds an observation, and what is wrong with it. */
+  /** Adds an observation, and its violation if it has one. */
   public synchronized void add(Optional<String> violation) {
     observations++;
     violation.ifPresent(violations::add);

@@ -8,19 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A consumer group hands out each entry of its stream once as new, in the order of the stream, and
- * keeps it pending until it is acknowledged and no longer.
+ * The check that a consumer group delivers each entry of its stream once as new, in stream order,
+ * and keeps it pending exactly until it is acknowledged.
  */
 public final class GroupCheck {
   private GroupCheck() {}
 
   /** What a consumer did with an entry. */
   public enum Kind {
-    /** Got it as a new one. */
+    /** Received the entry as a new one. */
     READ,
-    /** Took it over as a pending one. */
+    /** Claimed the entry while it was pending. */
     CLAIM,
-    /** Acknowledged it. */
     ACK
   }
 

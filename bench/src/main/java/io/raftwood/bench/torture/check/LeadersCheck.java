@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** In one term of a group at most one node leads. Thread-safe. */
+/** The check that a group has at most one leader per term. Thread-safe. */
 public final class LeadersCheck {
   private final Map<Term, String> leaders = new HashMap<>();
   private final Set<String> groups = new HashSet<>();
   private Optional<String> wrong = Optional.empty();
 
-  /** Notes that {@code node} said of itself that it leads {@code group} in {@code term}. */
+  /** Records that {@code node} claimed to lead {@code group} in {@code term}. */
   public synchronized void saw(String group, long term, String node) {
     groups.add(group);
     String other = leaders.putIfAbsent(new Term(group, term), node);
@@ -23,7 +23,6 @@ public final class LeadersCheck {
     }
   }
 
-  /** The verdict. */
   public synchronized CheckResult result() {
     String name = "leaders: one for each term";
     return wrong

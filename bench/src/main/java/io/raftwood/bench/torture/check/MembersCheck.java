@@ -8,16 +8,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A set to which members were added once each: what was acknowledged is there, nothing else. */
+/**
+ * The check that a set, to which each member was added once, holds every acknowledged member and no
+ * rejected one.
+ */
 public final class MembersCheck {
   private static final int SHOWN = 10;
 
   private MembersCheck() {}
 
   /**
-   * Checks one final look at every node.
+   * Checks a final read of every node.
    *
-   * @param acknowledged members whose addition was answered with success
+   * @param acknowledged members whose addition was acknowledged
    * @param unknown members whose addition may have happened
    * @param nodes what each node shows; a member twice on one node is wrong
    * @param replicas on how many nodes each member must be

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a connection receives from a channel is an unbroken run of the channel's committed messages,
- * and begins no later than the first that was published after the subscription was confirmed.
+ * The pub/sub check: a connection receives an unbroken run of a channel's committed messages, which
+ * begins no later than the first one published after its subscription was confirmed.
  */
 public final class MessageCheck {
   private MessageCheck() {}

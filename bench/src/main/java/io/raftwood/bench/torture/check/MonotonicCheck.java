@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Numbers that never go down: whoever asks after an answer was there is shown no less. */
+/**
+ * The check that a number never decreases: a request sent after a response sees no smaller value.
+ */
 public final class MonotonicCheck {
   private MonotonicCheck() {}
 
@@ -27,7 +29,7 @@ public final class MonotonicCheck {
     return CheckResult.passed(name, history.size() + " observations of " + keys.size() + " keys");
   }
 
-  /** What is wrong with one key's observations. */
+  /** The violation, if any, in one key's observations. */
   static Optional<String> wrong(List<Observation> key) {
     List<Observation> responded = key.stream().filter(one -> one.value().isPresent()).toList();
     List<Observation> byInvocation = new ArrayList<>(responded);

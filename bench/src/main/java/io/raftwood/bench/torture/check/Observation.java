@@ -9,12 +9,12 @@ import java.util.OptionalLong;
  * @param key what it belongs to
  * @param change whether the operation raised it (by one, for counters), or only read it
  * @param invokedAt nanoseconds, before the request was sent
- * @param returnedAt nanoseconds, after the answer; {@link Long#MAX_VALUE} when there was none
+ * @param returnedAt nanoseconds, after the response; {@link Long#MAX_VALUE} when there was none
  * @param value what was shown; empty when the outcome is unknown
  */
 public record Observation(
     String key, boolean change, long invokedAt, long returnedAt, OptionalLong value) {
-  /** An operation with an answer. */
+  /** An operation with a response. */
   public static Observation of(
       String key, boolean change, long invokedAt, long returnedAt, long value) {
     return new Observation(key, change, invokedAt, returnedAt, OptionalLong.of(value));

@@ -9,26 +9,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one client has changed, one thing after the other, all in one group and in records that
- * nobody else changes. So everybody who watches must see exactly this, in this order. Thread-safe.
+ * The sequential changes of one client, to records in one group that no other client changes. Every
+ * watcher must see exactly these changes, in this order. Thread-safe.
  */
 public final class OwnChanges {
   private final List<WatchedChange> certain = new ArrayList<>();
   private final List<Possible> possible = new ArrayList<>();
 
   /**
-   * A change that may come, once.
+   * A change of unknown outcome, which may appear once.
    *
-   * @param behind so many certain ones come before it
+   * @param behind the number of certain changes that precede it
    */
   private record Possible(WatchedChange change, int behind) {}
 
-  /** It has happened. */
+  /** Records an acknowledged change. */
   public synchronized void happened(WatchedChange change) {
     certain.add(change);
   }
 
-  /** It may have happened, or may happen later: nothing else is done to its record. */
+  /** Records a change of unknown outcome. Its record must not be changed again. */
   public synchronized void mayHappen(WatchedChange change) {
     possible.add(new Possible(change, certain.size()));
   }
@@ -38,7 +38,7 @@ public final class OwnChanges {
     return certain.size();
   }
 
-  /** How what somebody saw of these records differs from what has happened. */
+  /** How the changes that a watcher saw differ from those that were made. */
   public synchronized Optional<String> difference(List<WatchedChange> seen) {
     List<Possible> open = new ArrayList<>(possible);
     int at = 0;
@@ -86,7 +86,7 @@ public final class OwnChanges {
     return ", behind " + at + " of " + certain.size() + " changes";
   }
 
-  /** How the records that {@code seen} leaves differ from those that are there. */
+  /** How the records that result from {@code seen} differ from the actual ones. */
   public synchronized Optional<String> differenceOfState(List<WatchedChange> seen) {
     Map<String, WatchedChange> expected = state(certain);
     Map<String, WatchedChange> shown = state(seen);

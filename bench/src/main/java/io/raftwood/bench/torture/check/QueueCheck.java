@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Queues of unique elements that are pushed at one end and taken by blocking pops at the other.
- * What is left in a queue at the end counts as popped then.
+ * The checks for queues of unique elements that are pushed at one end and taken by blocking pops at
+ * the other. What is left in a queue at the end counts as popped then.
  */
 public final class QueueCheck {
   /** A node counts as silent after 30 s, which may have begun a little before the pop. */
@@ -59,7 +59,7 @@ public final class QueueCheck {
             name, acknowledged.size() + " elements, " + interrupted.size() + " interrupted pops");
   }
 
-  /** An element comes again only if the node that delivered it restarted or was silent. */
+  /** An element is redelivered only if the node that delivered it restarted or was silent. */
   public CheckResult twiceOnlyAfterAFailure(String name) {
     long repeated = 0;
     for (List<Pop> pops : deliveries.values()) {

@@ -12,12 +12,12 @@ public final class SlotNames {
 
   private static final Pattern NAME = Pattern.compile("traced:[a-z0-9]+:[0-9a-f]{8}");
 
-  /** Odd, so different numbers get different names. */
+  /** Odd, so that different numbers get different names. */
   private static final int SPREAD = 0x9e3779b1;
 
   private SlotNames() {}
 
-  /** What all names of {@code series}, a word of small letters and digits, begin with. */
+  /** The prefix of all names of {@code series}, which consists of lower-case letters and digits. */
   public static String prefix(String series) {
     return "traced:" + series + ":";
   }

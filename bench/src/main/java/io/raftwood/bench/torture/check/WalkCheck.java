@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A paged walk shows each name that exists throughout, none twice, and none that did not exist at
- * some time during the walk.
+ * The check that a paged scan returns each name that exists throughout, none twice, and none that
+ * never existed during the scan.
  */
 public final class WalkCheck {
   private final Set<String> lasting;
   private final Set<String> possible;
   private final List<String> shown = new ArrayList<>();
 
-  /** A walk that begins while exactly {@code names} exist. */
+  /** A scan that begins while exactly {@code names} exist. */
   public WalkCheck(Collection<String> names) {
     lasting = new HashSet<>(names);
     possible = new HashSet<>(names);
   }
 
-  /** These were added or removed during the walk. */
+  /** Records that {@code names} were added or removed during the scan. */
   public void changed(Collection<String> names) {
     names.forEach(lasting::remove);
     possible.addAll(names);
@@ -32,7 +32,7 @@ public final class WalkCheck {
     shown.addAll(names);
   }
 
-  /** What is wrong, after the last page. */
+  /** The violation, if any, after the last page. */
   public Optional<String> violation() {
     Set<String> seen = new HashSet<>();
     for (String name : shown) {

@@ -4,13 +4,13 @@ package io.raftwood.bench.torture.check;
  * A change as a watcher saw it, or as the client that made it expects it to be seen.
  *
  * @param what operation, kind, table and name, after {@code =} the value
- * @param version the record's; {@link #ANY} if there is none, or nobody was told it
+ * @param version the record's; {@link #ANY} if it has none, or it is unknown
  */
 public record WatchedChange(String what, long version) {
   /** No version. */
   public static final long ANY = 0;
 
-  /** In place of a change: those that came here were forgotten, and the watcher was told so. */
+  /** Marks a gap: the server had discarded these changes, and told the watcher so. */
   public static final WatchedChange GONE = new WatchedChange("gone", ANY);
 
   private static final String PUT = "put ";
@@ -21,7 +21,7 @@ public record WatchedChange(String what, long version) {
         && (version == ANY || other.version == ANY || version == other.version);
   }
 
-  /** Whether a record is there after it. */
+  /** Whether the record exists after this change. */
   boolean isPut() {
     return what.startsWith(PUT);
   }

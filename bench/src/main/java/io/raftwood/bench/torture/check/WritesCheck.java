@@ -2,18 +2,18 @@ package io.raftwood.bench.torture.check;
 
 import java.util.List;
 
-/** Records that were written once each: what was acknowledged is there. */
+/** The check that every acknowledged record is present, when each was written once. */
 public final class WritesCheck {
   private WritesCheck() {}
 
   /**
-   * Judges one look at every record.
+   * Evaluates one read of every record.
    *
-   * @param acknowledged how many writes were answered with success
-   * @param unknown how many may have happened
-   * @param happened how many of these did
+   * @param acknowledged how many writes were acknowledged
+   * @param unknown how many have an unknown outcome
+   * @param happened how many of the unknown ones took effect
    * @param missing how many acknowledged ones were not found
-   * @param examples some of these
+   * @param examples some of the missing ones
    */
   public static CheckResult check(
       int acknowledged, int unknown, int happened, int missing, List<String> examples) {

@@ -1,7 +1,7 @@
 /**
- * Judging what was recorded, beyond linearizability of single records (see {@code history}).
+ * Checks of recorded histories, beyond linearizability of single records (see {@code history}).
  *
  * <p>Belongs here: verdicts and invariants, as pure functions of what clients saw. Does not belong
- * here: asking servers anything.
+ * here: requests to servers.
  */
 package io.raftwood.bench.torture.check;

@@ -54,7 +54,7 @@ final class AdminEndpoints {
     }
   }
 
-  /** Has all replicas of all groups hashed at one entry each. */
+  /** Hashes the replicas of each group at one log index. */
   List<GroupHashes> check() throws IOException {
     try {
       JSONArray groups = JSON.parseArray(ask("POST", "/admin/check", CHECK_TIMEOUT));
@@ -68,7 +68,7 @@ final class AdminEndpoints {
     }
   }
 
-  /** Where all replicas should be and are. */
+  /** The desired and actual placement of all groups. */
   List<ObservedPlacement> groups() throws IOException {
     try {
       JSONArray groups = JSON.parseArray(ask("GET", "/admin/groups", TIMEOUT));
@@ -82,18 +82,18 @@ final class AdminEndpoints {
     }
   }
 
-  /** Asks for a leader; refusals and failures are failures. */
+  /** Requests a leadership transfer; throws if it is rejected or fails. */
   void transfer(String group, String node) throws IOException {
     ask("POST", "/admin/leader/transfer?group=" + group + "&node=" + node, TIMEOUT);
   }
 
-  /** Asks for voters of a group; refusals and failures are failures. */
+  /** Requests a group's voters; throws if that is rejected or fails. */
   void place(String group, List<String> voters, boolean force) throws IOException {
     String query = "group=" + group + "&voters=" + String.join(",", voters) + "&force=" + force;
     ask("POST", "/admin/groups/place?" + query, TIMEOUT);
   }
 
-  /** Begins a split; refusals and failures are failures. */
+  /** Begins a split; throws if it is rejected or fails. */
   void split(String group, int cut) throws IOException {
     ask("POST", "/admin/split?group=" + group + "&slot=" + cut + "&force=true", TIMEOUT);
   }
@@ -103,7 +103,6 @@ final class AdminEndpoints {
     return JSON.parseObject(ask("GET", "/admin/growth", SNAPSHOT_TIMEOUT)).getBooleanValue("done");
   }
 
-  /** Has every replica take a snapshot. */
   void snapshot() throws IOException {
     ask("POST", "/admin/snapshot", SNAPSHOT_TIMEOUT);
   }

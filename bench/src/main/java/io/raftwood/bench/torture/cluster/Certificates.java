@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Gives nodes certificates of one authority, as an operator would. */
+/** Issues the nodes' certificates from one authority, as an operator would. */
 final class Certificates {
-  /** What each node finds beside its configuration. */
+  /** The TLS settings, which name files beside each node's configuration. */
   static final Map<String, String> SETTINGS =
       Map.of("tls.ca", "ca.crt", "tls.certificate", "node.crt", "tls.key", "node.key");
 
   private Certificates() {}
 
-  /** Makes those of {@code nodes}, whose directories exist, in {@code directory}. */
+  /** Issues certificates for {@code nodes}, whose directories must exist, in {@code directory}. */
   static void make(ProgramCommand program, List<TortureNode> nodes, Path directory)
       throws IOException {
     Path made = directory.resolve("certificates");

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What cluster is wanted.
+ * The specification of a cluster.
  *
  * @param nodes number of nodes
  * @param groups number of data groups

@@ -10,14 +10,14 @@ import java.util.TreeMap;
  *
  * @param group its name
  * @param index of the entry
- * @param hashes by node; a node that could not answer is missing
+ * @param hashes by node; a node that could not respond is missing
  */
 public record GroupHashes(String group, long index, Map<String, String> hashes) {
   public GroupHashes {
     hashes = new TreeMap<>(hashes);
   }
 
-  /** Reads one group of the answer of {@code /admin/check}. */
+  /** Reads one group of the response of {@code /admin/check}. */
   static GroupHashes parse(JSONObject group) {
     Map<String, String> hashes = new TreeMap<>();
     JSONArray replicas = group.getJSONArray("replicas");
@@ -35,7 +35,7 @@ public record GroupHashes(String group, long index, Map<String, String> hashes) 
     return hashes.values().stream().distinct().count() > 1;
   }
 
-  /** Whether so many replicas answered. */
+  /** Whether the expected number of replicas responded. */
   public boolean complete(int replicas) {
     return hashes.size() >= replicas;
   }

@@ -9,9 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Puts values that are larger than what other clients write, up to the largest that there may be.
- */
+/** A client that puts values larger than the workloads', up to the size limit. */
 public final class LargePuts {
   /** The largest value. */
   public static final int BYTES_MAX = (32 << 20) - 1;
@@ -29,10 +27,10 @@ public final class LargePuts {
   /**
    * Puts a value.
    *
-   * @param asked the node that is sent it
+   * @param asked the node that receives the request
    * @param group the data group that it goes to
    * @param number which of its keys: there are few, so that disks do not fill up
-   * @return whether the answer was success
+   * @return whether the put was acknowledged
    */
   public boolean put(int asked, String group, int number, int bytes) {
     Optional<ObservedPlacement> slots =

@@ -6,7 +6,7 @@ import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Asks the nodes all the time which groups they lead. */
+/** A thread that continuously polls the nodes for the groups that they lead. */
 public final class LeaderWatch implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(300);
 
@@ -30,7 +30,7 @@ public final class LeaderWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Ends watching; does not wait. */
+  /** Stops polling, without waiting for the thread. */
   @Override
   public void close() {
     closed = true;
@@ -48,7 +48,7 @@ public final class LeaderWatch implements AutoCloseable {
     }
   }
 
-  /** A node knows best what it leads itself. */
+  /** Only a node's report of its own replicas is current. */
   private void ask(int node) {
     try {
       for (ObservedReplica replica : cluster.replicas(node)) {
@@ -58,7 +58,7 @@ public final class LeaderWatch implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // It is down, or cannot answer just now.
+      // The node is down, or cannot respond just now.
     }
   }
 }

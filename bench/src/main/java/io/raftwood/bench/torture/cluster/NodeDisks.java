@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What can happen to the disks below a cluster's nodes, and what the nodes then must do. Nobody
- * starts or kills a node meanwhile.
+ * Disk faults of a cluster's nodes, and the checks of how the nodes react. No node is started or
+ * killed meanwhile.
  */
 public final class NodeDisks {
   private static final Duration LATE_END = Duration.ofSeconds(2);
@@ -22,7 +22,7 @@ public final class NodeDisks {
   private final NodeProcesses processes;
   private final List<TortureNode> nodes;
 
-  /** Held while syncs are hindered: a node has one order at a time. Taken before the processes'. */
+  /** Held during a sync fault, as a node can have only one. Taken before the processes' lock. */
   private final Object syncs = new Object();
 
   NodeDisks(Disks disks, NodeProcesses processes, List<TortureNode> nodes) {
@@ -31,23 +31,21 @@ public final class NodeDisks {
     this.nodes = nodes;
   }
 
-  /** Something that is done to a disk. */
+  /** An operation on a disk. */
   @FunctionalInterface
   private interface Change {
     void make() throws IOException;
   }
 
-  /** Where a node's files are. */
   public Path data(int node) {
     return nodes.get(node).data();
   }
 
   /**
-   * Lets the power of these nodes fail: what they have not synced is lost, and they do not run.
-   * They are frozen at that moment: a machine without power tells nobody of syncs that succeed too
-   * late.
+   * Cuts the power of these nodes: unsynced data is lost, and they stop. They are frozen at that
+   * moment, since a machine without power cannot report a sync that succeeds too late.
    *
-   * @throws IOException if disks cannot be hindered here
+   * @throws IOException if this machine cannot inject disk faults
    */
   public void cutPower(List<Integer> victims) throws IOException {
     synchronized (processes) {
@@ -64,17 +62,17 @@ public final class NodeDisks {
   }
 
   /**
-   * Lets every write and sync of a node's disk fail until the node has ended by itself, as it must;
-   * then the disk is in order again. What was not synced is gone.
+   * Fails every write and sync of a node's disk until the node exits, as it must, and then restores
+   * the disk. Unsynced data is lost.
    *
-   * @return how it ended, for people
-   * @throws IOException if disks cannot be hindered here
+   * @return how the node exited, for reports
+   * @throws IOException if this machine cannot inject disk faults
    */
   public String fail(int node) throws IOException {
     return untilItEnds(node, () -> cutBetweenSyncs(node), () -> disks.restore(List.of(node)));
   }
 
-  /** No sync is under way meanwhile: it might succeed, though what it wrote is lost. */
+  /** Cuts while no sync is in flight, since one might succeed although its data is lost. */
   private void cutBetweenSyncs(int node) throws IOException {
     processes.still(node);
     disks.cut(List.of(node), List.of());
@@ -82,10 +80,9 @@ public final class NodeDisks {
   }
 
   /**
-   * Lets every sync of a node's files fail, while writes succeed, until the node has ended by
-   * itself, as it must.
+   * Fails every sync of a node's files, but no write, until the node exits, as it must.
    *
-   * @return how it ended, for people
+   * @return how the node exited, for reports
    */
   public String failSyncs(int node) throws IOException {
     Path order = nodes.get(node).syncOrder();
@@ -121,10 +118,10 @@ public final class NodeDisks {
   }
 
   /**
-   * Lets a node's disk be full for {@code time}; the node may end by itself.
+   * Fills a node's disk for {@code time}; the node may exit.
    *
-   * @return what became of it, for people
-   * @throws IOException if disks cannot be hindered here
+   * @return what became of the node, for reports
+   * @throws IOException if this machine cannot inject disk faults
    */
   public String fill(int node, Duration time) throws IOException {
     synchronized (processes) {
@@ -135,7 +132,7 @@ public final class NodeDisks {
       disks.fill(node);
       Waits.until(time, () -> processes.end(node).isPresent());
       disks.free(node);
-      // Who met the full disk at the last moment ends a little later.
+      // A node that hit the full disk at the last moment exits a little later.
       Waits.until(LATE_END, () -> processes.end(node).isPresent());
       String end = ending(node, false);
       processes.expectNoEnd(node);
@@ -143,7 +140,7 @@ public final class NodeDisks {
     }
   }
 
-  /** A node whose disk fails must say so in one line, and end with its code for that. */
+  /** A node whose disk fails must log the reason in one line, and exit with the matching code. */
   private String ending(int node, boolean demanded) {
     Optional<NodeExit> end = processes.end(node);
     if (end.isEmpty()) {

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How a process ended by itself.
+ * The unrequested exit of a process.
  *
  * @param code its exit code
- * @param line the last line of its log that says why, from there on
+ * @param line the last reason for an exit in its log
  */
 public record NodeExit(int code, Optional<String> line) {
-  /** Where the line of a node begins that says why it ends. */
+  /** The start of the message in which a node logs why it exits. */
   static final Pattern REASON =
       Pattern.compile("(FAULT, |cannot start: |refused \\([A-Z_]+\\): ).*");
 
@@ -18,12 +18,12 @@ public record NodeExit(int code, Optional<String> line) {
   private static final int REFUSED = 4;
   private static final int FAULT = 5;
 
-  /** Whether it ended in one of the ways that are documented, and said so. */
+  /** Whether the exit is a documented one, and its reason was logged. */
   public boolean explained() {
     return line.isPresent() && (code == CANNOT_START || code == REFUSED || code == FAULT);
   }
 
-  /** Whether it ended as one that must not go on, or could not start. */
+  /** Whether the node exited after a fatal error, or failed to start. */
   public boolean fault() {
     return code == FAULT && says("FAULT, ") || code == CANNOT_START && says("cannot start: ");
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A node's process, and whether it may end. Not thread-safe, but for the questions. */
+/** A node's process, and whether it is allowed to exit. Only its queries are thread-safe. */
 final class NodeProcess {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -26,7 +26,7 @@ final class NodeProcess {
     this.logStart = logStart;
   }
 
-  /** As {@link ServerProcess#start}, where this program works. */
+  /** Like {@link ServerProcess#start}, in this program's working directory. */
   static NodeProcess start(List<String> arguments, Path log, Map<String, String> environment)
       throws IOException {
     long logStart = log.toFile().length();
@@ -34,27 +34,26 @@ final class NodeProcess {
         ServerProcess.start(arguments, Path.of("."), log, environment), logStart);
   }
 
-  /** The process itself. */
   ServerProcess server() {
     return server;
   }
 
-  /** Where its part of the log begins. */
+  /** The log offset at which the output of this process begins. */
   long logStart() {
     return logStart;
   }
 
-  /** Whether it ended without being told to. */
+  /** Whether the process exited without being killed. */
   boolean endedByItself() {
     return !server.running() && !killed;
   }
 
-  /** From now on it may end by itself. */
+  /** Allows the process to exit from now on. */
   void expectEnd() {
     killed = true;
   }
 
-  /** From now on it may not end by itself, unless it has already. */
+  /** Forbids the process to exit from now on, unless it already has. */
   void expectNoEnd() {
     killed = !server.running();
   }
@@ -79,7 +78,7 @@ final class NodeProcess {
     server.kill();
   }
 
-  /** Whether all its threads stand still after SIGSTOP: none is in a system call any more. */
+  /** Whether all threads have stopped after SIGSTOP, so that none is in a system call. */
   boolean still() throws IOException {
     if (!server.running()) {
       return true;

@@ -14,9 +14,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The servers of a cluster's nodes: started, killed, frozen, and how they ended. Thread-safe:
- * several faults may strike at once, so killing what is dead and starting what runs is no error.
- * Whoever needs a node to stay as it is for a while holds this object's lock.
+ * The server processes of a cluster. Thread-safe: faults may overlap, so killing a dead node or
+ * starting a running one is no error. Hold this object's lock to keep a node in its state.
  */
 public final class NodeProcesses {
   private static final Duration WIPE_LIMIT = Duration.ofSeconds(30);
@@ -44,9 +43,9 @@ public final class NodeProcesses {
   }
 
   /**
-   * The same, and all clocks of the node go at {@code rate}.
+   * Like {@link #launch}, but all clocks of the node run at {@code rate}.
    *
-   * @throws IOException if clocks cannot be hindered here
+   * @throws IOException if this machine cannot fake clocks
    */
   public synchronized void launchDrifting(int number, double rate) throws IOException {
     TortureNode node = nodes.get(number);
@@ -95,14 +94,14 @@ public final class NodeProcesses {
         .toList();
   }
 
-  /** Lets a frozen node go on (SIGCONT). */
+  /** Resumes a frozen node (SIGCONT). */
   public synchronized void resume(int node) throws IOException {
     if (processes[node].server().paused()) {
       processes[node].server().resume();
     }
   }
 
-  /** Lets all frozen nodes go on and starts all that do not run; does not wait. */
+  /** Resumes all frozen nodes and starts all stopped ones; does not wait. */
   public synchronized void reviveAll() throws IOException {
     for (int i = 0; i < processes.length; i++) {
       resume(i);
@@ -110,17 +109,17 @@ public final class NodeProcesses {
     }
   }
 
-  /** Whether a node can be expected to answer. */
+  /** Whether a node can be expected to respond. */
   public synchronized boolean responding(int node) {
     return processes[node] != null && processes[node].server().responding();
   }
 
-  /** A node may end by itself from now on, or may have since it was started. */
+  /** Allows a node's current process to exit, even if it already has. */
   public synchronized void expectEnd(int node) {
     processes[node].expectEnd();
   }
 
-  /** A node may not end by itself from now on, unless it has already. */
+  /** Forbids a node to exit from now on, unless it already has. */
   public synchronized void expectNoEnd(int node) {
     processes[node].expectNoEnd();
   }
@@ -136,15 +135,12 @@ public final class NodeProcesses {
                 nodes.get(node).lastLine(NodeExit.REASON, process.logStart())));
   }
 
-  /** Notes something about a node that must not be; the end of its log is added. */
+  /** Records unexpected behaviour of a node, with the tail of its log. */
   public synchronized void surprise(int node, String what) {
     surprises.add(nodes.get(node).name() + " " + what + "\n" + nodes.get(node).logTail());
   }
 
-  /**
-   * Processes that ended although nobody had told them to, with the end of the log, or that
-   * contained an exception.
-   */
+  /** Unexpected exits, with the tails of their logs, and exceptions that a node contained. */
   public synchronized List<String> surprises() {
     for (int i = 0; i < processes.length; i++) {
       noteSurprise(i);
@@ -161,7 +157,7 @@ public final class NodeProcesses {
     return Arrays.stream(processes).anyMatch(one -> one != null && one.endedByItself());
   }
 
-  /** Notes if a node has ended although nobody had told it to. */
+  /** Records a node's exit if it was unexpected. */
   synchronized void noteSurprise(int node) {
     NodeProcess process = processes[node];
     if (process != null && process.endedByItself()) {
@@ -171,10 +167,10 @@ public final class NodeProcesses {
   }
 
   /**
-   * Empties the data directory of a node that does not run, as operators do: refused while another
-   * one is not ready, and then tried again.
+   * Wipes a stopped node as an operator would, retrying while that is rejected because another node
+   * is not ready.
    *
-   * @return what the last attempt came to, if none succeeded within {@code limit}
+   * @return the last failure, if no attempt succeeded within {@code limit}
    */
   public Optional<String> wipe(int node, Duration limit) {
     Path log = nodes.get(node).log();

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Where the replicas of a group should be and are.
+ * The desired and actual placement of a group's replicas.
  *
  * @param group its name
  * @param firstSlot the first of its slots
- * @param endSlot the one behind its last
- * @param settled whether they are where they should be
+ * @param endSlot the slot after its last
+ * @param settled whether the replicas are where they should be
  * @param wanted voters, the first of which is to lead
  * @param actual voters, as the leader knows them; empty if no leader is known
- * @param learners the same for those that follow without a vote
+ * @param learners non-voting replicas, as the leader knows them
  */
 public record ObservedPlacement(
     String group,
@@ -33,7 +33,7 @@ public record ObservedPlacement(
     learners = List.copyOf(learners);
   }
 
-  /** Reads one group of the answer of {@code /admin/groups}. */
+  /** Reads one group of the response of {@code /admin/groups}. */
   static ObservedPlacement parse(JSONObject group) {
     return new ObservedPlacement(
         group.getString("name"),
@@ -67,7 +67,7 @@ public record ObservedPlacement(
     return firstSlot <= slot && slot < endSlot;
   }
 
-  /** Whether every voter that is wanted is one, and nobody else. */
+  /** Whether the actual voters are exactly the desired ones. */
   public boolean done() {
     return settled && Set.copyOf(wanted).equals(Set.copyOf(actual));
   }

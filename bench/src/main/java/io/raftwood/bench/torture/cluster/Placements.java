@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Who votes in which group, as the nodes say, and wishes for that. Who voted when the cluster was
- * new is wanted again after all faults. Thread-safe.
+ * Reads and changes the voters of each group, and remembers the original ones, which are restored
+ * after all faults. Thread-safe.
  */
 public final class Placements {
   private final List<AdminEndpoints> admin;
@@ -18,16 +18,18 @@ public final class Placements {
   private List<ObservedPlacement> dataGroups = List.of();
 
   /**
-   * Of the nodes that {@code admin} asks, by their numbers.
+   * Uses the endpoints in {@code admin}, indexed by node number.
    *
-   * @param responding whether a node can be expected to answer
+   * @param responding whether a node can be expected to respond
    */
   Placements(List<AdminEndpoints> admin, IntPredicate responding) {
     this.admin = List.copyOf(admin);
     this.responding = responding;
   }
 
-  /** Takes what is wanted now for what will be wanted for ever; whether {@code groups} are done. */
+  /**
+   * Remembers the current placement as the original one; returns whether {@code groups} are done.
+   */
   boolean remember(int groups) throws IOException {
     List<ObservedPlacement> now = groups(0);
     remember(now);
@@ -38,7 +40,7 @@ public final class Placements {
     groups.forEach(group -> first.put(group.group(), group.wanted()));
   }
 
-  /** Where the replicas of all groups should be and are, as one node knows. */
+  /** The desired and actual placement of all groups, as one node knows it. */
   public List<ObservedPlacement> groups(int asked) throws IOException {
     List<ObservedPlacement> groups = admin.get(asked).groups();
     noteSplits(ObservedPlacement.ofData(groups));
@@ -72,7 +74,7 @@ public final class Placements {
     return admin.get(0).growthDone();
   }
 
-  /** Where all replicas should be and are, for people. */
+  /** The desired and actual placement of all groups, for reports. */
   public String text() {
     try {
       return groups(0).toString();
@@ -81,18 +83,18 @@ public final class Placements {
     }
   }
 
-  /** Who voted in {@code group} when the cluster was new, the first of whom was to lead. */
+  /** The original voters of {@code group}, with the preferred leader first. */
   public synchronized List<String> firstVoters(String group) {
     return first.getOrDefault(group, List.of());
   }
 
-  /** Asks one node for voters of {@code group}; with {@code force} for fewer, too. */
+  /** Sets the voters of {@code group} through one node; {@code force} allows fewer than before. */
   public void place(int asked, String group, List<String> voters, boolean force)
       throws IOException {
     admin.get(asked).place(group, voters, force);
   }
 
-  /** Whether these vote in {@code group} and nobody else, as any node knows. */
+  /** Whether exactly these nodes vote in {@code group}, according to any node. */
   public boolean placed(String group, List<String> voters) throws IOException {
     for (int node = 0; node < admin.size(); node++) {
       if (responding.test(node)) {
@@ -104,7 +106,7 @@ public final class Placements {
     return false;
   }
 
-  /** Whether everything is where it was at first; asks for it where it is not wanted any more. */
+  /** Whether all groups have their original voters; requests them where others are desired. */
   boolean restored() throws IOException {
     return restored(groups(0), (group, voters) -> place(0, group, voters, false));
   }
@@ -122,10 +124,9 @@ public final class Placements {
     return restored;
   }
 
-  /** Asks the cluster for voters. */
+  /** A request to change a group's voters. */
   @FunctionalInterface
   interface Wish {
-    /** Asks for {@code voters}. */
     void place(String group, List<String> voters) throws IOException;
   }
 }

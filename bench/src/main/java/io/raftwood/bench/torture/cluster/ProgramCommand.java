@@ -2,7 +2,7 @@ package io.raftwood.bench.torture.cluster;
 
 import java.util.List;
 
-/** How this program is started: the one thing that this module must be told of the others. */
+/** The command line that starts Raftwood, which is all that this module knows of the others. */
 @FunctionalInterface
 public interface ProgramCommand {
   /**

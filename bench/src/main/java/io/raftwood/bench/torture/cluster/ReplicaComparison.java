@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** All replicas of all groups must have the same content at one log entry. */
+/** The check that all replicas of a group have equal content at one log index. */
 public final class ReplicaComparison {
   private static final String NAME = "replicas: equal state hashes";
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private ReplicaComparison() {}
 
-  /** Compares until every replica has answered; the first difference is final. */
+  /** Compares until every replica has responded; the first difference is final. */
   public static CheckResult check(TortureCluster cluster) {
     List<GroupHashes> last = new ArrayList<>();
     boolean complete =
@@ -37,7 +37,7 @@ public final class ReplicaComparison {
         : CheckResult.unknown(NAME, "not all replicas answered within " + LIMIT + ": " + last);
   }
 
-  /** Whether every group commits something without {@code dead}, which does not run. */
+  /** Whether every group commits an entry while node {@code dead} is down. */
   public static boolean goesOnWithout(TortureCluster cluster, int dead) throws IOException {
     List<GroupHashes> groups = cluster.check((dead + 1) % cluster.size());
     return groups.size() > cluster.groups() && groups.stream().allMatch(one -> one.complete(1));

@@ -31,7 +31,7 @@ public final class SplitChecks {
     this.cluster = cluster;
   }
 
-  /** A split at {@code cut} was accepted, so it has to finish. */
+  /** Records that a split at {@code cut} was accepted, and therefore has to finish. */
   public void accepted(int cut) {
     cuts.add(cut);
   }
@@ -46,7 +46,7 @@ public final class SplitChecks {
     return true;
   }
 
-  /** Checks the map of {@code node}, and has it compare the replicas that answer. */
+  /** Checks the map of {@code node}, and has it compare the replicas that respond. */
   public void observe(int node) throws IOException {
     dataGroups(node);
     for (GroupHashes group : cluster.check(node)) {
@@ -56,7 +56,9 @@ public final class SplitChecks {
     }
   }
 
-  /** A wiped replica has copied so many {@code snapshots}. Each new leader may send its own. */
+  /**
+   * Records how many {@code snapshots} a wiped replica copied. Each new leader may send its own.
+   */
   public void copied(String replica, long snapshots, long elections) {
     copies.expect(
         snapshots <= 1 + elections,

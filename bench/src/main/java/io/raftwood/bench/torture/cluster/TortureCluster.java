@@ -39,7 +39,7 @@ public final class TortureCluster implements AutoCloseable {
   /**
    * A cluster that does not run yet, with its files below {@code directory}.
    *
-   * @param preloads hinder the nodes' clocks and syncs
+   * @param preloads inject clock and sync faults
    */
   public TortureCluster(
       ProgramCommand command,
@@ -86,7 +86,6 @@ public final class TortureCluster implements AutoCloseable {
     Waits.until(READY_LIMIT, () -> placements.remember(shape.groups() + 1));
   }
 
-  /** Number of nodes. */
   public int size() {
     return nodes.size();
   }
@@ -96,12 +95,10 @@ public final class TortureCluster implements AutoCloseable {
     return placements.dataGroups().size();
   }
 
-  /** The nodes' names. */
   public List<String> names() {
     return nodes.stream().map(TortureNode::name).toList();
   }
 
-  /** A node's name. */
   public String name(int node) {
     return nodes.get(node).name();
   }
@@ -111,29 +108,27 @@ public final class TortureCluster implements AutoCloseable {
     return nodes.stream().map(node -> node.address().http()).toList();
   }
 
-  /** Their sockets for clients of Redis. */
+  /** Their sockets for Redis clients. */
   public List<InetSocketAddress> redisAddresses() {
     return nodes.stream().map(node -> node.address().redis()).toList();
   }
 
-  /** The servers. */
   public NodeProcesses processes() {
     return processes;
   }
 
-  /** What their files lie on. */
   public NodeDisks disks() {
     return disks;
   }
 
-  /** Lets a node's wall clock be so far ahead, or back, within about a second. */
+  /** Offsets a node's wall clock by {@code seconds}, with effect within about a second. */
   public void setClock(int node, long seconds) throws IOException {
     FakeClocks.set(nodes.get(node).clock(), seconds);
   }
 
   /**
    * Waits until all nodes are ready; false if they were not within {@code limit}, or as soon as one
-   * has ended by itself.
+   * has exited.
    */
   public boolean awaitReady(Duration limit) {
     return Waits.until(limit, () -> processes.oneEndedByItself() || allReady())
@@ -155,19 +150,17 @@ public final class TortureCluster implements AutoCloseable {
   }
 
   /**
-   * Whether all nodes are ready, all splits finished and all replicas where they were at first;
-   * asks for the latter.
+   * Whether all nodes are ready, all splits finished and all groups have their original voters;
+   * requests the latter.
    */
   public boolean whole() throws IOException {
     return awaitReady(Duration.ZERO) && splits.finished() && placements.restored();
   }
 
-  /** Who votes in which group. */
   public Placements placements() {
     return placements;
   }
 
-  /** What is checked of splits. */
   public SplitChecks splits() {
     return splits;
   }
@@ -195,7 +188,6 @@ public final class TortureCluster implements AutoCloseable {
     return Files.readAllBytes(file);
   }
 
-  /** Writes much at once. */
   public LargePuts largePuts() {
     return largePuts;
   }
@@ -205,7 +197,7 @@ public final class TortureCluster implements AutoCloseable {
     return admin.get(node).replicas();
   }
 
-  /** The node that leads {@code group}, as far as one that answers knows. */
+  /** The leader of {@code group}, according to a node that responds. */
   public Optional<Integer> leader(String group) {
     for (int i = 0; i < size(); i++) {
       Optional<Integer> leader = processes.responding(i) ? leader(i, group) : Optional.empty();
@@ -216,12 +208,12 @@ public final class TortureCluster implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Compares all replicas, asked of one node. */
+  /** Compares all replicas, through one node. */
   public List<GroupHashes> check(int node) throws IOException {
     return admin.get(node).check();
   }
 
-  /** Asks one node to have {@code group} led by another. */
+  /** Transfers the leadership of {@code group}, through node {@code asked}. */
   public void transfer(int asked, String group, int leader) throws IOException {
     admin.get(asked).transfer(group, name(leader));
   }
@@ -231,7 +223,7 @@ public final class TortureCluster implements AutoCloseable {
     admin.get(asked).snapshot();
   }
 
-  /** The ends of all logs. */
+  /** The tails of all logs. */
   public String logs() {
     StringBuilder text = new StringBuilder();
     nodes.forEach(node -> text.append(node.logTail()));

@@ -22,37 +22,34 @@ import java.util.stream.Collectors;
  * @param disk where its data directory is
  */
 record TortureNode(String name, NodePorts address, Path directory, Path disk) {
-  /** A setting that has another value for each node. */
+  /** The setting whose value differs from node to node. */
   private static final String REDIS_PORT = "redis.port";
 
   private static final int LINES_SHOWN = 15;
 
-  /** Its configuration. */
   Path config() {
     return directory.resolve("server.yaml");
   }
 
-  /** Its data directory. */
   Path data() {
     return disk.resolve("data");
   }
 
-  /** What its wall clock shows, if that can be chosen. */
+  /** The file that sets the node's wall clock, if clocks can be faked. */
   Path clock() {
     return directory.resolve("clock");
   }
 
-  /** How its syncs are hindered, if they can be. */
+  /** The file that sets the node's sync fault, if syncs can be intercepted. */
   Path syncOrder() {
     return directory.resolve("syncs");
   }
 
-  /** What its processes print. */
   Path log() {
     return directory.resolve("server.log");
   }
 
-  /** Writes the configuration as one of {@code all}. */
+  /** Writes the configuration of this node as a member of {@code all}. */
   void write(ClusterShape shape, List<TortureNode> all) throws IOException {
     Files.createDirectories(directory);
     Map<String, String> values = new TreeMap<>(shape.settings());
@@ -80,13 +77,15 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     Files.writeString(config(), yaml);
   }
 
-  /** The last line of its log behind {@code start} that has {@code what}, from there on. */
+  /**
+   * The last match of {@code what} in the log after offset {@code start}, to the end of its line.
+   */
   Optional<String> lastLine(Pattern what, long start) {
     return new NodeLog(log(), start)
         .find(what).stream().map(MatchResult::group).reduce((first, second) -> second);
   }
 
-  /** The last lines of its log, with a heading. */
+  /** The last lines of the log, with a heading. */
   String logTail() {
     try {
       List<String> lines = Files.readAllLines(log(), StandardCharsets.ISO_8859_1);

@@ -1,8 +1,8 @@
 /**
- * The servers under torture: real processes, their files, what they say of themselves.
+ * The cluster under test: server processes, their files and their admin endpoints.
  *
- * <p>Belongs here: starting, ending, pausing and wiping nodes, how they end when their disks fail,
- * asking their admin endpoints. Does not belong here: the way between them (see {@code network}),
- * when to do what (see {@code fault}).
+ * <p>Belongs here: starting, killing, pausing and wiping nodes, and how they exit when their disks
+ * fail. Does not belong here: the network between them (see {@code network}), the schedule (see
+ * {@code fault}).
  */
 package io.raftwood.bench.torture.cluster;

@@ -8,9 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Where the nodes' caches are: a directory in memory for one run, which is taken away at its end.
- */
+/** The in-memory directory for the nodes' caches, which is deleted at the end of the run. */
 public final class CacheDirectories implements AutoCloseable {
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
   private static final String PREFIX = "raftwood-torture-";
@@ -21,7 +19,7 @@ public final class CacheDirectories implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** One for this process; what killed ones left behind is taken away. */
+  /** Opens the directory of this process, and deletes those that killed runs left behind. */
   public static CacheDirectories open() throws IOException {
     if (Files.isDirectory(SHARED_MEMORY)) {
       try (DirectoryStream<Path> all = Files.newDirectoryStream(SHARED_MEMORY, PREFIX + "*")) {
@@ -36,7 +34,7 @@ public final class CacheDirectories implements AutoCloseable {
     return new CacheDirectories(SHARED_MEMORY.resolve(PREFIX + ProcessHandle.current().pid()));
   }
 
-  /** The directory; servers make it. */
+  /** The directory, which the servers create. */
   public Path directory() {
     return directory;
   }
@@ -47,7 +45,7 @@ public final class CacheDirectories implements AutoCloseable {
     try {
       delete(directory);
     } catch (IOException e) {
-      // The next run does it.
+      // The next run deletes it.
     }
   }
 

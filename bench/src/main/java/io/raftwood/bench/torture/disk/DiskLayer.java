@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds out what disks this machine can give. */
+/** Selects the kind of disks that this machine supports. */
 public final class DiskLayer {
   private DiskLayer() {}
 
-  /** What disks are wanted. */
+  /** The requested kind of disks. */
   public enum Choice {
-    /** Loop mounts if a fault needs them and they can be had, else directories. */
+    /** Loop mounts if a fault needs them and they are available, else directories. */
     AUTO,
-    /** Loop mounts or nothing. */
+    /** Loop mounts, or an error. */
     LOOP,
     /** Directories. */
     DIRECTORIES
@@ -21,9 +21,9 @@ public final class DiskLayer {
   /**
    * Makes disks for a new cluster.
    *
-   * @param base where they, or their images, lie
+   * @param base where they, or their images, are stored
    * @param wanted whether any fault needs more than directories
-   * @throws IOException if what is wanted cannot be had
+   * @throws IOException if the requested kind is unavailable
    */
   public static Disks open(Choice choice, boolean wanted, int nodes, Path base) throws IOException {
     if (choice == Choice.DIRECTORIES) {

@@ -7,26 +7,26 @@ import java.util.Optional;
 
 /** The disks of one cluster's nodes, which are numbered from 0. Thread-safe. */
 public interface Disks extends AutoCloseable {
-  /** What they are, for people. */
+  /** A description for reports. */
   String description();
 
-  /** Why they cannot be hindered; empty = they can. */
+  /** Why disk faults cannot be injected; empty if they can. */
   Optional<String> limitation();
 
-  /** Where a node's files belong; is there while the disk is whole. */
+  /** The directory for a node's files, which exists while the disk is intact. */
   Path directory(int node);
 
   /**
-   * Lets the power of these disks fail: what was not synced is lost, and every request fails from
-   * now on. A sync that is under way may succeed all the same, though what it wrote is lost.
+   * Cuts the power of these disks: unsynced data is lost, and every later request fails. A sync in
+   * flight may still succeed although its data is lost.
    *
-   * @param frozen processes that get SIGSTOP just before, so that they tell nobody
+   * @param frozen processes that get SIGSTOP just before, so that they cannot report such a sync
    * @throws IOException if the machine refuses, or there is a limitation
    */
   void cut(List<Integer> nodes, List<Long> frozen) throws IOException;
 
   /**
-   * Makes these disks as they are after the power came back. No process may use them.
+   * Restores these disks after a power cut. No process may use them.
    *
    * @throws IOException if the machine refuses, or there is a limitation
    */
@@ -40,13 +40,13 @@ public interface Disks extends AutoCloseable {
   void fill(int node) throws IOException;
 
   /**
-   * Gives back what {@link #fill} took.
+   * Undoes {@link #fill}.
    *
    * @throws IOException if the machine refuses
    */
   void free(int node) throws IOException;
 
-  /** Takes the disks away, not the files of ordinary ones; may be called more than once. */
+  /** Removes the disks, but not the files of ordinary ones; may be called more than once. */
   @Override
   void close();
 }

@@ -25,7 +25,7 @@ final class LoopDisks implements Disks {
   private static final String MAKE =
       "mkfs.ext4 -q -F -m 0 -E nodiscard,lazy_itable_init=1,lazy_journal_init=1";
 
-  // Seldom, so that nothing is written that nobody has asked for by a sync.
+  // Rare commits, so that only syncs make data durable.
   private static final String MOUNT = "mount -t ext4 -o noatime,commit=60";
 
   // EXT4_IOC_SHUTDOWN = _IOR('X', 125, __u32), EXT4_GOING_FLAGS_NOLOGFLUSH = 2. Neither Java nor
@@ -49,7 +49,7 @@ final class LoopDisks implements Disks {
     this.base = base;
   }
 
-  /** Why this machine cannot have them; empty = it can. */
+  /** Why this machine cannot have loop disks; empty if it can. */
   static Optional<String> limitationHere() {
     return SystemCommand.limitation(
         "loop mounts",
@@ -57,7 +57,7 @@ final class LoopDisks implements Disks {
         "e2fsprogs, mount, util-linux and perl-base");
   }
 
-  /** Makes and mounts them. */
+  /** Creates and mounts the disks. */
   static LoopDisks open(int nodes, Path base) throws IOException {
     unmountAbandoned();
     LoopDisks disks = new LoopDisks(base);
@@ -119,7 +119,7 @@ final class LoopDisks implements Disks {
         Path filler = mountPoint(node).resolve("filler-" + piece);
         run("fallocate -l " + free / piece * piece, filler);
       } catch (IOException e) {
-        // The server was quicker, or metadata takes a part: the next, smaller ones take the rest.
+        // The server or metadata took some blocks: the next, smaller files take the rest.
       }
     }
   }
@@ -140,7 +140,7 @@ final class LoopDisks implements Disks {
       try {
         unmount(node);
       } catch (IOException e) {
-        // The next run does it: it is abandoned then.
+        // The next run removes the abandoned disk.
       }
     }
   }
@@ -155,8 +155,8 @@ final class LoopDisks implements Disks {
   }
 
   /**
-   * By a new loop device each time: if some other mount namespace has a copy of the mount, the old
-   * file system lives on there, shut down as it is, and its device with it.
+   * Uses a new loop device each time: if another mount namespace has a copy of the mount, the old,
+   * shut-down file system lives on there and keeps its device.
    */
   private void mount(int node) throws IOException {
     List<String> arguments = List.of("losetup", "--find", "--show", image(node).toString());
@@ -165,12 +165,12 @@ final class LoopDisks implements Disks {
       run(MOUNT, device, mountPoint(node));
       mounted.add(node);
     } finally {
-      // It goes when it is no longer mounted.
+      // The device is released once it is unmounted.
       run("losetup -d", device);
     }
   }
 
-  /** A process that was just killed may still be on it for a moment. */
+  /** A process that was just killed may keep the mount busy for a moment. */
   private void unmount(int node) throws IOException {
     String[] problem = {""};
     boolean done =
@@ -208,7 +208,7 @@ final class LoopDisks implements Disks {
     return base.resolve("n" + (node + 1)).resolve(name);
   }
 
-  /** Unmounts what earlier runs left behind that were killed. */
+  /** Unmounts the disks that killed runs left behind. */
   private static void unmountAbandoned() throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/mounts"))) {
       Matcher ours = OURS.matcher(line);

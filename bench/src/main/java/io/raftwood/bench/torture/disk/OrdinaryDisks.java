@@ -10,7 +10,7 @@ final class OrdinaryDisks implements Disks {
   private final Path base;
   private final String reason;
 
-  /** Directories below {@code base}; {@code reason} says why they are nothing better. */
+  /** Directories below {@code base}; {@code reason} says why they are not loop disks. */
   OrdinaryDisks(Path base, String reason) {
     this.base = base;
     this.reason = reason;

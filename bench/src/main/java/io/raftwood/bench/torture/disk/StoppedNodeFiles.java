@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** The files of a node that does not run, and what a bad disk can do to one of them. */
+/** The kinds of files of a stopped node, and ways to corrupt them. */
 public enum StoppedNodeFiles {
   /** The Raft logs' segments. */
   LOG("raft/[^/]+/log/[0-9]+\\.seg"),
-  /** Of the replicas' terms and votes. */
+  /** The replicas' terms and votes. */
   VOTE("raft/[^/]+/meta/raft_meta"),
-  /** Of the replicas' state. */
+  /** The replicas' tablets. */
   TABLET("tablets/[^/]+@[0-9]+/([0-9]+\\.(sst|blob)|MANIFEST-[0-9]+|CURRENT)"),
-  /** All that a stored snapshot consists of. */
+  /** All files of stored snapshots. */
   SNAPSHOT("raft/[^/]+/snapshot/snapshot_[0-9]+/.+");
 
   private static final int CUT_MAX = 4096;
@@ -30,16 +30,16 @@ public enum StoppedNodeFiles {
     this.pattern = pattern;
   }
 
-  /** What people call them. */
+  /** The name in reports. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * Flips one bit of one of them.
+   * Flips one bit of one such file.
    *
-   * @param data the node's data directory, which nobody uses
-   * @return what was done, for people; empty = there is no such file
+   * @param data the data directory of a stopped node
+   * @return what was done, for reports; empty if there is no such file
    */
   public Optional<String> flip(Path data, Random random) throws IOException {
     Optional<Path> chosen = choose(data, random);
@@ -51,7 +51,7 @@ public enum StoppedNodeFiles {
       int old;
       int tries = 0;
       do {
-        // Most of a segment that has begun is zeros that nobody reads.
+        // Most of a new segment is zeros that are never read.
         at = (long) (random.nextDouble() * file.length());
         file.seek(at);
         old = file.read();
@@ -64,10 +64,10 @@ public enum StoppedNodeFiles {
   }
 
   /**
-   * Cuts the end of one of them off: 1 to 4096 bytes.
+   * Truncates one such file by 1 to 4096 bytes.
    *
-   * @param data the node's data directory, which nobody uses
-   * @return what was done, for people; empty = there is no such file
+   * @param data the data directory of a stopped node
+   * @return what was done, for reports; empty if there is no such file
    */
   public Optional<String> cut(Path data, Random random) throws IOException {
     Optional<Path> chosen = choose(data, random);

@@ -1,8 +1,7 @@
 /**
- * What the nodes' files lie on: ordinary directories, or a small file system for each node that can
- * lose its power.
+ * The nodes' disks: ordinary directories, or a small file system per node whose power can be cut.
  *
- * <p>Belongs here: making, hindering and restoring it. Does not belong here: when that happens (see
- * {@code fault}).
+ * <p>Belongs here: creating, failing and restoring them. Does not belong here: when that happens
+ * (see {@code fault}).
  */
 package io.raftwood.bench.torture.disk;

@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Clocks that are wrong. Each says whose. */
+/** Clock faults. Each method returns a description of its target. */
 final class ClockFaults {
   private static final int HOURS_MAX = 48;
   private static final int PER_MILLE_MAX = 50;
   private static final int PER_MILLE_MIN = 10;
 
-  /** A node needs some seconds to start; then it should be there for a while. */
+  /** A node needs some seconds to start, and should then run for a while. */
   private static final Duration DRIFT_START = Duration.ofSeconds(15);
 
-  /** libfaketime tells the old time for a second more; no other clock may go wrong meanwhile. */
+  /** libfaketime caches the old time for a second; no other clock may go wrong meanwhile. */
   private static final Duration CLOCK_CACHED = Duration.ofSeconds(2);
 
   private ClockFaults() {}
@@ -31,7 +31,7 @@ final class ClockFaults {
     return strike.cluster().name(node) + " " + seconds / 3600 + " h";
   }
 
-  /** All clocks of one node, which is started anew for it, go too fast or too slowly. */
+  /** Restarts one node with all its clocks running fast or slow. */
   static String drift(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     int perMille = PER_MILLE_MIN + strike.random().nextInt(PER_MILLE_MAX - PER_MILLE_MIN + 1);

@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Damage to the files of one node while it does not run. Started again it may serve, if nothing is
- * wrong with what it serves, or end and say why; then it is wiped, as an operator would, and must
- * be a voter again.
+ * Corruption of a stopped node's files. After its restart the node either serves correct data, or
+ * exits and logs why; it is then wiped, as by an operator, and must become a voter again.
  *
- * <p>All other nodes are whole meanwhile, and the damage is over when the fault is: what one node
- * has forgotten can be had from the others only then.
+ * <p>All other nodes are healthy meanwhile, and the fault ends only when the damage is repaired.
+ * Only thus can the others supply what one node has lost.
  */
 final class DamageFaults {
   private static final Duration WHOLE_LIMIT = Duration.ofSeconds(60);
@@ -35,14 +34,13 @@ final class DamageFaults {
     this.victim = strike.oftenLeader();
   }
 
-  /** Something that is done to files below a data directory; empty = there are no such files. */
+  /** A way to corrupt files below a data directory; returns empty if there are no such files. */
   @FunctionalInterface
   interface Damage {
-    /** Does it. */
     Optional<String> to(Path data, Random random) throws IOException;
   }
 
-  /** Damages one node; what was done, and what became of it. */
+  /** Corrupts one node's files; returns what was done, and the result. */
   static String strike(FaultContext strike, Damage damage) throws IOException {
     strike.awaitWhole();
     return new DamageFaults(strike).carryOut(damage);
@@ -99,13 +97,13 @@ final class DamageFaults {
     return true;
   }
 
-  /** Everything that it has is read, by itself and for the others. */
+  /** Whether all the node's data can be read, by the node itself and for the others. */
   private boolean looksWhole() throws IOException {
     cluster.snapshot(victim);
     return ReplicaComparison.everyReplicaHashed(cluster, victim);
   }
 
-  /** Wipes a node that does not run, and waits until it votes again; what became of it. */
+  /** Wipes a stopped node and waits until it votes again; returns the result. */
   static String replace(TortureCluster cluster, int victim) throws IOException {
     long start = System.nanoTime();
     Optional<String> problem = cluster.processes().wipe(victim, VERDICT_LIMIT);

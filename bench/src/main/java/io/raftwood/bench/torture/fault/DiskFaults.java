@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Faults of the nodes' disks. Each says whom it struck. */
+/** Disk faults. Each method returns a description of its target. */
 final class DiskFaults {
   private static final int SYNC_MIN_MILLIS = 20;
   private static final int SYNC_MAX_MILLIS = 1000;
@@ -20,21 +20,21 @@ final class DiskFaults {
     return strike.names(nodes);
   }
 
-  /** A node's disk fails, and is in order again when the node is started. */
+  /** Fails a node's disk, and restores it before the node restarts. */
   static String failDisk(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().fail(node);
     strike.cluster().processes().launch(node);
     return strike.cluster().name(node) + ", " + end;
   }
 
-  /** A node's disk is full; the node is started again if that ended it. */
+  /** Fills a node's disk, and restarts the node if it exits. */
   static String fillDisk(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().fill(node, strike.length());
     strike.cluster().processes().launch(node);
     return strike.cluster().name(node) + ", " + end;
   }
 
-  /** A node's syncs fail while its writes succeed; they are in order when it is started again. */
+  /** Fails a node's syncs but not its writes, until the node restarts. */
   static String failSyncs(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().failSyncs(node);
     strike.cluster().processes().launch(node);

@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** What each kind of fault does. */
+/** Maps each kind of fault to its implementation. */
 final class FaultActions {
   private FaultActions() {}
 
   /**
-   * Carries a fault out.
+   * Injects a fault.
    *
    * @param runTime of the whole run: pauses take a quarter of it at most
-   * @return whom it struck, for people
-   * @throws FaultNotDoneException if there was nothing that it could strike
+   * @return its target, for reports
+   * @throws FaultNotDoneException if it has no possible target
    */
   static String carryOut(FaultKind kind, FaultContext strike, Duration runTime) throws IOException {
     return switch (kind.means()) {

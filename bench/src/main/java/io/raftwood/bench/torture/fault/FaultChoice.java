@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Which fault comes next: each kind once in random order, then any. */
+/** The order of faults: each kind once in random order, then any. */
 final class FaultChoice {
   private final List<FaultKind> kinds;
   private final List<FaultKind> untried;
@@ -19,7 +19,6 @@ final class FaultChoice {
     Collections.shuffle(untried, random);
   }
 
-  /** Whether there are any. */
   boolean any() {
     return !kinds.isEmpty();
   }
@@ -29,7 +28,7 @@ final class FaultChoice {
     return take(kinds, untried);
   }
 
-  /** One that strikes at the same time as {@code first}; empty if nothing may, or can. */
+  /** A kind to inject together with {@code first}; empty if none is allowed or available. */
   Optional<FaultKind> nextBeside(FaultKind first) {
     List<FaultKind> possible =
         kinds.stream().filter(kind -> !kind.alone() && !bothOfClocks(first, kind)).toList();
@@ -39,7 +38,7 @@ final class FaultChoice {
     return Optional.of(take(possible, untried.stream().filter(possible::contains).toList()));
   }
 
-  /** A majority of wrong clocks is believed, and may end records early. */
+  /** A majority of wrong clocks is believed, and may expire records early. */
   private static boolean bothOfClocks(FaultKind one, FaultKind other) {
     return one.means() == FaultKind.Means.CLOCKS && other.means() == FaultKind.Means.CLOCKS;
   }

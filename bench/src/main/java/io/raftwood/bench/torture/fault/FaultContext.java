@@ -17,20 +17,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What a fault works with.
+ * The context of one fault.
  *
- * @param cluster the nodes
- * @param links between them
- * @param random all choices
- * @param length how long it should last
- * @param failovers is told how long groups were without a leader
+ * @param random the source of all choices
+ * @param length how long the fault should last
+ * @param failovers records how long groups were without a leader
  */
 record FaultContext(
     TortureCluster cluster, Links links, Random random, Duration length, FailoverCheck failovers) {
   private static final Duration WHOLE_LIMIT = Duration.ofSeconds(60);
 
   /**
-   * Waits until all nodes are ready, with all voters where they were at first.
+   * Waits until all nodes are ready, and all groups have their original voters.
    *
    * @throws FaultNotDoneException if they are not within a minute
    */
@@ -40,7 +38,6 @@ record FaultContext(
     }
   }
 
-  /** Any node. */
   int anyNode() {
     return random.nextInt(cluster.size());
   }
@@ -55,7 +52,6 @@ record FaultContext(
     return random.nextInt(3) < 2 ? leader() : anyNode();
   }
 
-  /** One of the data groups. */
   String anyGroup() {
     List<ObservedPlacement> groups = cluster.placements().dataGroups();
     return groups.get(random.nextInt(groups.size())).group();
@@ -75,8 +71,8 @@ record FaultContext(
   }
 
   /**
-   * Whether {@code group} takes a write, as it must within {@code limit} after {@code nodes} can
-   * answer at all: on a busy machine that alone takes long.
+   * Whether {@code group} accepts a write within {@code limit}. The limit starts once {@code nodes}
+   * respond at all, which alone takes long on a busy machine.
    */
   boolean goesOn(String group, List<Integer> nodes, Duration limit) {
     for (int node : nodes) {
@@ -103,12 +99,12 @@ record FaultContext(
     return nodes.stream().sorted().map(cluster::name).collect(Collectors.joining(" "));
   }
 
-  /** Lets the fault last. */
+  /** Waits for the length of the fault. */
   void last() {
     Waits.pause(length);
   }
 
-  /** Lets a random time up to {@code limit} pass. */
+  /** Waits for a random time of up to {@code limit}. */
   void moment(Duration limit) {
     Waits.pause(Duration.ofMillis(random.nextInt((int) limit.toMillis() + 1)));
   }

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 public enum FaultKind {
   /** SIGKILL for any node, started again after a while. */
   KILL_ONE(Means.PROCESSES),
-  /** The same for the leader of a group. */
+  /** SIGKILL for the leader of a group. */
   KILL_LEADER(Means.PROCESSES),
-  /** The same for a majority at once. */
+  /** SIGKILL for a majority at once. */
   KILL_MAJORITY(Means.PROCESSES),
-  /** The same for all nodes at once. */
+  /** SIGKILL for all nodes at once. */
   KILL_ALL(Means.PROCESSES),
   /** SIGSTOP for any node for 1 to 20 s. */
   PAUSE_ONE(Means.PROCESSES),
@@ -22,23 +22,23 @@ public enum FaultKind {
   PAUSE_MAJORITY(Means.PROCESSES),
   /** One node is killed and started again and again, whether it was ready or not. */
   RESTART_LOOP(Means.PROCESSES),
-  /** Leadership of all data groups is handed round. */
+  /** The leadership of all data groups is transferred repeatedly. */
   LEADER_TRANSFER(Means.REQUESTS),
   /** Every replica takes snapshots, one after another. */
   SNAPSHOT_STORM(Means.REQUESTS),
   /** A voter, often the leader, is taken out of a data group and added again. */
   MEMBERSHIP(Means.REQUESTS),
-  /** One node hears nobody and is heard by nobody. */
+  /** One node is partitioned in both directions. */
   ISOLATE_ONE(Means.NETWORK),
-  /** The leader of a group hears nobody and is heard by nobody. */
+  /** The leader of a group is partitioned in both directions. */
   ISOLATE_LEADER(Means.NETWORK),
-  /** One node, often a leader, is heard by the others but does not hear them. */
+  /** One node, often a leader, can send but not receive. */
   DEAF(Means.NETWORK),
-  /** One node, often a leader, hears the others but is not heard by them. */
+  /** One node, often a leader, can receive but not send. */
   MUTE(Means.NETWORK),
-  /** Every node hears a majority, each another one. */
+  /** Every node reaches a majority, but each a different one. */
   MAJORITY_RING(Means.NETWORK),
-  /** Two halves that hear only one node between them. */
+  /** Two partitions, and one node that reaches both. */
   BRIDGE(Means.NETWORK),
   /** A part of all packets between nodes is lost. */
   PACKET_LOSS(Means.NETWORK),
@@ -48,11 +48,11 @@ public enum FaultKind {
   SWIZZLE_CLOG(Means.NETWORK),
   /** The power of all nodes fails at once: what they had not synced is gone when they return. */
   POWER_CUT(Means.DISKS),
-  /** One node's disk fails every write and sync, until the node has ended by itself. */
+  /** One node's disk fails every write and sync, until the node exits. */
   DISK_FAILS(Means.DISKS),
   /** One node's disk has no free block for a while. */
   DISK_FULL(Means.DISKS),
-  /** Every sync of one node fails while its writes succeed, until it has ended by itself. */
+  /** Every sync of one node fails while its writes succeed, until the node exits. */
   SYNC_FAILS(Means.SYNCS),
   /** Every sync of one node takes up to a second longer. */
   SLOW_SYNC(Means.SYNCS),
@@ -64,17 +64,17 @@ public enum FaultKind {
   FLIP_TABLET(Means.FILES),
   /** One bit flips in a stored snapshot. */
   FLIP_SNAPSHOT(Means.FILES),
-  /** A file of a Raft log loses its end. */
+  /** A file of a Raft log is truncated. */
   CUT_LOG(Means.FILES),
-  /** A file of a replica's state loses its end. */
+  /** A file of a replica's state is truncated. */
   CUT_TABLET(Means.FILES),
-  /** A file of a stored snapshot loses its end. */
+  /** A file of a stored snapshot is truncated. */
   CUT_SNAPSHOT(Means.FILES),
   /** One node's wall clock jumps hours ahead or back, and returns. */
   CLOCK_JUMP(Means.CLOCKS),
   /** All clocks of one node go up to 5 % too fast or too slowly. */
   CLOCK_DRIFT(Means.CLOCKS),
-  /** The leader of a group is killed, and it is measured when there is another one. */
+  /** The leader of a group is killed, and the time until the next one is measured. */
   FAILOVER(Means.SEQUENCE),
   /** While a voter is replaced, old leader and new voter are cut off from the others. */
   SPLIT_CHANGE(Means.NETWORK),
@@ -93,23 +93,23 @@ public enum FaultKind {
 
   private static final int VOTERS = 3;
 
-  /** What a fault is done with. */
+  /** The mechanism that a fault needs. */
   public enum Means {
-    /** Signals: every machine can do that. */
+    /** Signals, which every machine supports. */
     PROCESSES,
     /** Requests that clients and operators can send. */
     REQUESTS,
-    /** Both of these in a fixed order, while everything else is in order. */
+    /** Signals and requests in a fixed order, on an otherwise healthy cluster. */
     SEQUENCE,
-    /** A network in which packets can be hindered. */
+    /** A network that can drop and delay packets. */
     NETWORK,
-    /** Disks that can be hindered. */
+    /** Disks that can fail. */
     DISKS,
-    /** Processes whose syncs can be hindered. */
+    /** Processes whose syncs can be intercepted. */
     SYNCS,
     /** Files of a node that does not run, which others can replace. */
     FILES,
-    /** Processes that can be told a wrong time. */
+    /** Processes whose clocks can be faked. */
     CLOCKS
   }
 
@@ -119,14 +119,13 @@ public enum FaultKind {
     this.means = means;
   }
 
-  /** What it is done with. */
   public Means means() {
     return means;
   }
 
   /**
-   * Whether nothing else may be broken meanwhile: what it destroys is had from the others, or they
-   * must do in time what it waits for.
+   * Whether no other fault may overlap: the other nodes must restore what this one destroys, or
+   * meet a deadline.
    */
   boolean alone() {
     return means == Means.FILES || means == Means.SEQUENCE || this == SPLIT_CHANGE;
@@ -146,7 +145,7 @@ public enum FaultKind {
     return this == SPLIT || this == PLAIN_SPLIT;
   }
 
-  /** What people call it: in lower case with dashes. */
+  /** The name on the command line: lower case with dashes. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

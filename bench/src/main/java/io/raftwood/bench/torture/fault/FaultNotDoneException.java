@@ -2,7 +2,7 @@ package io.raftwood.bench.torture.fault;
 
 import java.io.IOException;
 
-/** A fault found nothing that it could strike. It has changed nothing. */
+/** Thrown when a fault has no possible target. The fault has changed nothing. */
 final class FaultNotDoneException extends IOException {
   private static final long serialVersionUID = 1L;
 

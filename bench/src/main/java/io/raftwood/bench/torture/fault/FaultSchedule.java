@@ -19,9 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Faults one after another, sometimes two at once, chosen by a seed: each kind once in random
- * order, then any. After each everything is healed; often the next comes before all nodes are ready
- * again.
+ * The seeded schedule of faults: each kind once in random order, then any, sometimes two at once.
+ * Each fault is healed before the next, which often starts before all nodes are ready again.
  */
 public final class FaultSchedule {
   private static final int LENGTH_MIN_MILLIS = 800;
@@ -39,10 +38,10 @@ public final class FaultSchedule {
   private final Map<FaultKind, String> notDone = new ConcurrentHashMap<>();
 
   /**
-   * A schedule of {@code kinds}, all of which this machine can do; none = no faults.
+   * A schedule of {@code kinds}, which this machine must support; none = no faults.
    *
-   * @param timeline faults are noted there
-   * @param failovers is told how long groups were without a leader
+   * @param timeline records the faults
+   * @param failovers records how long groups were without a leader
    */
   public FaultSchedule(
       TortureCluster cluster,
@@ -60,7 +59,7 @@ public final class FaultSchedule {
   }
 
   /**
-   * Strikes for about {@code time}, then heals everything.
+   * Injects faults for about {@code time}, then heals everything.
    *
    * @param rest is added to the quiet time before each fault
    * @throws IOException if something cannot be healed
@@ -81,7 +80,7 @@ public final class FaultSchedule {
     }
   }
 
-  /** Kinds that found nothing to strike whenever their turn came, and why. */
+  /** The kinds that had no possible target when their turn came, and why. */
   public Map<FaultKind, String> notDone() {
     return Map.copyOf(notDone);
   }

@@ -30,7 +30,7 @@ final class LargeValueFaults {
         Locale.ROOT, "%d values, %d MiB, %d answered with success", sent, bytes >> 20, responded);
   }
 
-  /** As many of each order of magnitude, and the largest that there may be more often. */
+  /** Sizes are spread evenly over the orders of magnitude, but the maximum is more frequent. */
   private static int size(FaultContext strike) {
     int power = SMALLEST_POWER + strike.random().nextInt(LARGEST_POWER - SMALLEST_POWER + 2);
     return power > LARGEST_POWER - 1

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How long a group is without a leader when its leader dies and everything else is in order. */
+/**
+ * The failover scenario: measures how long an otherwise healthy group lacks a leader after a kill.
+ */
 final class LeaderDeath {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -41,7 +43,7 @@ final class LeaderDeath {
   }
 
   /**
-   * A new leader needs a majority for its first entry. If another replica still lacked long
+   * A new leader needs a majority for its first entry. If another replica still lacked large
    * entries, the time would be that of sending them.
    */
   private static void awaitEqual(TortureCluster cluster, String group, int leader)
@@ -55,7 +57,7 @@ final class LeaderDeath {
     }
   }
 
-  /** How far the replica of {@code node} is; as far as can be if there is none. */
+  /** The applied index of the replica on {@code node}; the maximum if it has none. */
   private static long applied(TortureCluster cluster, String group, int node) throws IOException {
     return own(cluster, group, node).map(ObservedReplica::appliedIndex).orElse(Long.MAX_VALUE);
   }
@@ -68,7 +70,7 @@ final class LeaderDeath {
         .findFirst();
   }
 
-  /** Only what a node says of itself counts: what it knows of others is up to a second old. */
+  /** Only a node's report of itself counts: its knowledge of others is up to a second old. */
   static boolean anotherLeads(TortureCluster cluster, String group, int dead) {
     for (int node = 0; node < cluster.size(); node++) {
       if (node != dead && leads(cluster, group, node)) {

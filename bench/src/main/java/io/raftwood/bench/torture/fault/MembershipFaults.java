@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Voters that leave a group and come back. Says whom it struck; what is left over is healed. */
+/**
+ * The membership fault: a voter leaves a group and returns. Healing restores any change left over.
+ */
 final class MembershipFaults {
   private static final Duration ACCEPTED_LIMIT = Duration.ofSeconds(10);
   private static final Duration DONE_LIMIT = Duration.ofSeconds(30);
@@ -15,8 +17,8 @@ final class MembershipFaults {
   private MembershipFaults() {}
 
   /**
-   * Takes a voter, often the leader, out of a data group and adds it again. If there is another
-   * node it votes meanwhile.
+   * Removes a voter, often the leader, from a data group and re-adds it. A spare node, if there is
+   * one, votes meanwhile.
    */
   static String changeVoters(FaultContext strike) throws IOException {
     TortureCluster cluster = strike.cluster();

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Faults of the network between nodes. Each says whom it struck; healing is done by others. */
+/** Network faults between nodes. Each method returns its target; the schedule heals them. */
 final class NetworkFaults {
   private NetworkFaults() {}
 
@@ -21,19 +21,19 @@ final class NetworkFaults {
     return cut(strike, links, strike.cluster().name(node));
   }
 
-  /** A node hears nobody. */
+  /** Drops all packets from other nodes to one node. */
   static String deafen(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     return cut(strike, hearing(strike, node), strike.cluster().name(node));
   }
 
-  /** A node is heard by nobody. */
+  /** Drops all packets from one node to the others. */
   static String mute(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     return cut(strike, heard(strike, node), strike.cluster().name(node));
   }
 
-  /** Every node hears those that make a majority with it and come next in a ring. */
+  /** Lets each node reach only the neighbours in a ring that form a majority with it. */
   static String majorityRing(FaultContext strike) throws IOException {
     List<Integer> ring = strike.allShuffled();
     Set<Link> links = new HashSet<>();
@@ -46,7 +46,7 @@ final class NetworkFaults {
     return cut(strike, links, "ring " + names(strike, ring));
   }
 
-  /** Two halves, and one node that hears both. */
+  /** Makes two partitions, and one node that reaches both. */
   static String bridge(FaultContext strike) throws IOException {
     List<Integer> all = strike.allShuffled();
     int half = (all.size() - 1) / 2;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** So many power cuts of all nodes at once, each after so many answers. */
+/** A series of power cuts of all nodes at once, each after a fixed number of responses. */
 public final class PowerCuts {
   private static final Duration RESPONSES_LIMIT = Duration.ofMinutes(3);
   private static final int MOMENT_MAX_MILLIS = 300;
@@ -24,9 +24,9 @@ public final class PowerCuts {
   private final Consumer<String> progress;
 
   /**
-   * Of {@code cluster}, at moments chosen by {@code seed}; noted in {@code timeline}.
+   * Cuts at moments chosen by {@code seed}, and records them in {@code timeline}.
    *
-   * @param progress is told of each
+   * @param progress receives a message for each cut
    */
   public PowerCuts(
       TortureCluster cluster, Timeline timeline, long seed, Consumer<String> progress) {
@@ -37,11 +37,10 @@ public final class PowerCuts {
   }
 
   /**
-   * Cuts; all nodes are being started afterwards.
+   * Performs the cuts; all nodes are restarting when this returns.
    *
-   * @param cuts how often
-   * @param responsesBetween how many operations are answered before each
-   * @throws IOException if the load does not go on, or the machine refuses
+   * @param responsesBetween how many operations must complete before each cut
+   * @throws IOException if the load stalls, or the machine refuses
    */
   public void run(int cuts, int responsesBetween) throws IOException {
     for (int i = 0; i < cuts && !Thread.currentThread().isInterrupted(); i++) {

@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Faults of processes, and what operators can ask for at a bad moment. Each says whom it struck.
- */
+/** Process faults, and admin requests at bad moments. Each method returns its target. */
 final class ProcessFaults {
   private static final Duration PAUSE_MAX = Duration.ofSeconds(20);
   private static final Duration BETWEEN_STARTS = Duration.ofSeconds(4);
@@ -16,7 +14,7 @@ final class ProcessFaults {
 
   private ProcessFaults() {}
 
-  /** SIGKILL for {@code nodes} at once, and their return. */
+  /** Kills {@code nodes} at once, and restarts them. */
   static String kill(FaultContext strike, List<Integer> nodes) throws IOException {
     for (int node : nodes) {
       strike.cluster().processes().kill(node);
@@ -63,7 +61,7 @@ final class ProcessFaults {
         strike.cluster().transfer(strike.anyNode(), strike.anyGroup(), strike.anyNode());
         done++;
       } catch (IOException e) {
-        // Refused, or the node asked does not answer just now: the next one may.
+        // Rejected, or the node does not respond just now: the next attempt may succeed.
       }
       Waits.pause(BETWEEN_TRANSFERS);
     }
@@ -79,7 +77,7 @@ final class ProcessFaults {
         strike.cluster().snapshot(strike.anyNode());
         done++;
       } catch (IOException e) {
-        // A replica did not answer in time: the next time it may.
+        // A replica timed out: the next attempt may succeed.
       }
       Waits.pause(BETWEEN_SNAPSHOTS);
     }

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A restart of all nodes while one replica lacks much. After it nothing counts as committed until
- * the new leader's first entry does, and that one is behind everything that the replica lacks.
+ * The scenario of a restart of all nodes while one replica lags far behind. Afterwards nothing
+ * counts as committed until the new leader's first entry does, which follows all that the replica
+ * lacks.
  */
 final class UnappliedLog {
   private static final int VALUES = 10;
@@ -41,7 +42,7 @@ final class UnappliedLog {
 
   /**
    * Kills a voter, writes 80 MiB without it, kills all, and starts all but one that has these
-   * values. The group must go on; then that one is started, too.
+   * values. The group must accept writes; then the last node is started.
    */
   static String restart(FaultContext strike) throws IOException {
     strike.awaitWhole();

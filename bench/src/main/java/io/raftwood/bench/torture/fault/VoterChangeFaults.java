@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What happens in the middle of a change of voters, or right after it. */
+/** Faults during a change of voters, or right after it. */
 final class VoterChangeFaults {
   private static final Duration LEARNS_LIMIT = Duration.ofSeconds(30);
   private static final Duration FROZEN = Duration.ofMillis(800);
@@ -43,10 +43,9 @@ final class VoterChangeFaults {
   }
 
   /**
-   * Replaces a voter. The new one is frozen when the leader wants to see that it has caught up;
-   * then the network breaks between these two and the other voters, and the new one goes on: the
-   * leader begins the change, and only the new voter hears of it. The others elect a leader of
-   * their own.
+   * Replaces a voter. The new one is frozen when the leader checks that it has caught up. These two
+   * are then partitioned from the other voters, and the new one is resumed: the leader begins the
+   * change, and only the new voter learns of it. The others elect a leader of their own.
    */
   static String split(FaultContext strike) throws IOException {
     strike.awaitWhole();
@@ -99,7 +98,7 @@ final class VoterChangeFaults {
 
   /**
    * A learner becomes a voter soon after it reported that it has caught up. So it runs only for as
-   * long as a report takes, and then stands still for longer than the cluster needs to act on it.
+   * long as a report takes, and then is frozen for longer than the cluster needs to act on it.
    */
   private boolean frozenWhenAsked(int newcomer) throws IOException {
     String name = cluster.name(newcomer);
@@ -176,13 +175,13 @@ final class VoterChangeFaults {
     }
   }
 
-  /** Waits until {@code node} is a learner that has nearly everything; false if it is none. */
+  /** Waits until {@code node} is a learner that has nearly caught up; false if it is no learner. */
   private boolean seenToLearn(int node) {
     String name = cluster.name(node);
     return Waits.untilAtOnce(LEARNS_LIMIT, () -> learns(node) || votes(name)) && !votes(name);
   }
 
-  /** Whether the leader says that this node votes; no if it does not answer. */
+  /** Whether the leader lists this node as a voter; false if it does not respond. */
   private boolean votes(String name) {
     try {
       return placement().actual().contains(name);
@@ -191,7 +190,7 @@ final class VoterChangeFaults {
     }
   }
 
-  /** Whether {@code node} is a learner that has nearly everything. Each is asked of itself. */
+  /** Whether {@code node} is a learner that has nearly caught up, by each node's own report. */
   private boolean learns(int node) throws IOException {
     Optional<Long> learner = applied(node, "LEARNER");
     Optional<Long> due = applied(leader, "LEADER");
@@ -209,7 +208,7 @@ final class VoterChangeFaults {
         .findFirst();
   }
 
-  /** A learner is let go before it is asked, as a voter to be, whether it has caught up. */
+  /** A learner is removed before it is asked, as a future voter, whether it has caught up. */
   private boolean letGo(String name) throws IOException {
     ObservedPlacement now = placement();
     return !now.actual().isEmpty()
@@ -217,7 +216,7 @@ final class VoterChangeFaults {
         && !now.actual().contains(name);
   }
 
-  /** As the leader before the fault says. */
+  /** The placement according to the node that led before the fault. */
   private ObservedPlacement placement() throws IOException {
     return cluster.placements().groups(leader).stream()
         .filter(one -> one.group().equals(group))

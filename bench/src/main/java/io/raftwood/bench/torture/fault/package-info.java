@@ -1,7 +1,7 @@
 /**
- * What is done to a cluster under load, chosen by a seed.
+ * Fault injection into a cluster under load, driven by a seed.
  *
- * <p>Belongs here: kinds of faults, whom they strike, when. Does not belong here: how a process is
- * killed (see {@code cluster}) or a packet dropped (see {@code network}).
+ * <p>Belongs here: kinds of faults, their targets and their schedule. Does not belong here: how a
+ * process is killed (see {@code cluster}) or a packet dropped (see {@code network}).
  */
 package io.raftwood.bench.torture.fault;

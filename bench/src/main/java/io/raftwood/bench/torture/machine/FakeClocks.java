@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Processes whose clocks are wrong, by libfaketime: it is loaded before all other libraries and
- * reads now and then from a file what to say.
+ * Fake clocks for processes, by libfaketime, which is preloaded and periodically reads its offset
+ * from a file.
  */
 public final class FakeClocks {
   private static final List<Path> LIBRARIES =
@@ -28,12 +28,12 @@ public final class FakeClocks {
     this.library = library;
   }
 
-  /** Those of this machine; empty if libfaketime is not installed. */
+  /** Empty if libfaketime is not installed. */
   public static Optional<FakeClocks> find() {
     return LIBRARIES.stream().filter(Files::isReadable).findFirst().map(FakeClocks::new);
   }
 
-  /** What must be in the environment of a process whose wall clock can be set in {@code file}. */
+  /** The environment of a process whose wall clock can be set in {@code file}. */
   public Map<String, String> ofWall(Path file) {
     return Map.of(
         "LD_PRELOAD", library.toString(),
@@ -43,7 +43,7 @@ public final class FakeClocks {
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
-  /** What must be in the environment of a process whose wall clock begins at {@code start}. */
+  /** The environment of a process whose wall clock begins at {@code start}. */
   public Map<String, String> startingAt(Instant start) {
     return Map.of(
         "LD_PRELOAD", library.toString(),
@@ -53,10 +53,7 @@ public final class FakeClocks {
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
-  /**
-   * What must be in the environment of a process all of whose clocks go at {@code rate}, which is 1
-   * for those that are right.
-   */
+  /** The environment of a process whose clocks all run at {@code rate}; 1 is the true rate. */
   public Map<String, String> atRate(double rate) {
     return Map.of(
         "LD_PRELOAD",
@@ -67,7 +64,7 @@ public final class FakeClocks {
         "0");
   }
 
-  /** Sets a wall clock so far ahead, or back. */
+  /** Offsets a wall clock by {@code seconds}. */
   public static void set(Path file, long seconds) throws IOException {
     // Replaced whole: the library must not read half of it.
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -76,13 +73,13 @@ public final class FakeClocks {
     Files.move(fresh, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Takes away what the library leaves behind when its process is killed. */
+  /** Deletes the files that the library leaves behind when its process is killed. */
   public static void cleanUp(long pid) {
     for (String name : List.of("faketime_shm_" + pid, "sem.faketime_sem_" + pid)) {
       try {
         Files.deleteIfExists(SHARED_MEMORY.resolve(name));
       } catch (IOException e) {
-        // A few bytes of memory; somebody else's.
+        // Another user's files; they take only a few bytes of memory.
       }
     }
   }

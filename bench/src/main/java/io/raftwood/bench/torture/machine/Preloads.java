@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What is loaded into servers before their own libraries, to hinder them. Immutable. */
+/** The libraries that are preloaded into servers to inject clock and sync faults. Immutable. */
 public final class Preloads {
   private static final String VARIABLE = "LD_PRELOAD";
 
@@ -22,7 +22,7 @@ public final class Preloads {
   }
 
   /**
-   * What this machine can give of what is wanted.
+   * Opens those of the wanted libraries that this machine supports.
    *
    * @param directory for what has to be compiled
    */
@@ -38,33 +38,33 @@ public final class Preloads {
     }
   }
 
-  /** Why clocks cannot be wrong; empty = they can. */
+  /** Why clocks cannot be faked; empty if they can. */
   public Optional<String> noClocks() {
     return clocks.isPresent()
         ? Optional.empty()
         : Optional.of("there is no libfaketime; install faketime");
   }
 
-  /** Why syncs cannot be hindered; empty = they can. */
+  /** Why syncs cannot be intercepted; empty if they can. */
   public Optional<String> noSyncs() {
     return noSyncs;
   }
 
   /**
-   * What must be in the environment of a server.
+   * The environment of a server.
    *
-   * @param clock the file that says what its wall clock shows
-   * @param data its files, whose syncs are hindered
-   * @param order the file that says how
+   * @param clock the file that sets its wall clock
+   * @param data the directory whose syncs are intercepted
+   * @param order the file that sets the sync fault
    */
   public Map<String, String> environment(Path clock, Path data, Path order) {
     return together(clocks.map(fake -> fake.ofWall(clock)).orElse(Map.of()), data, order);
   }
 
   /**
-   * The same for a server all of whose clocks go at {@code rate}.
+   * Like {@link #environment}, but all clocks of the server run at {@code rate}.
    *
-   * @throws IOException if clocks cannot be wrong here
+   * @throws IOException if this machine cannot fake clocks
    */
   public Map<String, String> drifting(double rate, Path data, Path order) throws IOException {
     FakeClocks fake = clocks.orElseThrow(() -> new IOException("no faults of clocks"));

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Processes whose syncs are slow or fail while their writes succeed, by a small library that is
- * loaded before all others and looks into a file before each sync.
+ * Slow or failing syncs with working writes, by a small preloaded library that reads a control file
+ * before each sync.
  */
 public final class SyncFaults {
   private static final String SOURCE = "syncs.c";
@@ -45,8 +45,7 @@ public final class SyncFaults {
   }
 
   /**
-   * What must be in the environment of a process whose syncs of files below {@code directory} are
-   * hindered as {@code order} says.
+   * The environment of a process whose syncs below {@code directory} follow the file {@code order}.
    */
   public Map<String, String> environment(Path directory, Path order) {
     return Map.of(
@@ -60,12 +59,12 @@ public final class SyncFaults {
     Files.writeString(order, "fail\n", StandardCharsets.US_ASCII);
   }
 
-  /** Lets every sync take so much longer from now on. */
+  /** Delays every sync from now on. */
   public static void slow(Path order, Duration delay) throws IOException {
     Files.writeString(order, delay.toMillis() + "\n", StandardCharsets.US_ASCII);
   }
 
-  /** Hinders no sync from now on. */
+  /** Lets syncs work normally again. */
   public static void heal(Path order) throws IOException {
     Files.deleteIfExists(order);
   }

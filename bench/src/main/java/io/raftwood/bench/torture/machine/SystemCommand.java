@@ -19,8 +19,8 @@ public final class SystemCommand {
   /**
    * Why this process cannot do what needs root and {@code programs}; empty = it can.
    *
-   * @param what for people, in the plural
-   * @param packages of Debian, where the programs are
+   * @param what the feature's name, in the plural
+   * @param packages the Debian packages of the programs
    */
   public static Optional<String> limitation(String what, List<String> programs, String packages) {
     try {
@@ -47,13 +47,13 @@ public final class SystemCommand {
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
   }
 
-  /** Runs words separated by blanks; what it printed. */
+  /** Runs a command whose arguments are separated by spaces; returns its output. */
   public static String run(String words) throws IOException {
     return run(List.of(words.split(" ")), "");
   }
 
   /**
-   * Runs a program with {@code input}; what it printed.
+   * Runs a program with {@code input}; returns its output.
    *
    * @throws IOException with its output, if it fails or takes longer than 30 s
    */

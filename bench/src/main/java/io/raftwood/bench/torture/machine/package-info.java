@@ -1,6 +1,5 @@
 /**
- * The machine that a torture runs on: its programs, whether this process may use them, and what it
- * can load into others.
+ * Access to the host: its programs, this process's privileges, and preloaded libraries.
  *
  * <p>Belongs here: running and loading them. Does not belong here: what they are run for (see
  * {@code network}, {@code disk}).

@@ -7,16 +7,16 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
- * Everything that hinders packets at one moment. Clients are never hindered, except by slow nodes.
+ * All network faults at one moment. They affect clients only through slow nodes.
  *
  * @param cut directions in which nothing passes
  * @param lossPercent share of the packets between nodes that is dropped, by the receiving node
  * @param slow nodes whose interface is slow
- * @param altered nodes that receive some packets with another byte in them
+ * @param altered nodes that receive some packets with one byte changed
  */
 public record LinkRules(
     Set<Link> cut, Map<Integer, Integer> lossPercent, Set<Integer> slow, Set<Integer> altered) {
-  /** Nothing is hindered. */
+  /** No faults. */
   public static final LinkRules NONE = new LinkRules(Set.of(), Map.of(), Set.of(), Set.of());
 
   /**
@@ -36,7 +36,7 @@ public record LinkRules(
   }
 
   /**
-   * What the packet filter of node {@code node} must say, as input of {@code nft -f -}.
+   * The packet filter of {@code node}, as input of {@code nft -f -}.
    *
    * @param nodes number of nodes
    * @param address the IPv4 address of each

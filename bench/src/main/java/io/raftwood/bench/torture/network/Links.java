@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What is hindered now, changed step by step by several faults at once. Thread-safe. */
+/** The current network faults, which several faults may change concurrently. Thread-safe. */
 public final class Links {
   private final Network network;
   private final Set<Link> cut = new HashSet<>();
@@ -15,17 +15,17 @@ public final class Links {
   private final Set<Integer> slow = new HashSet<>();
   private final Set<Integer> altered = new HashSet<>();
 
-  /** Nothing is hindered in {@code network}. */
+  /** Starts without faults. */
   public Links(Network network) {
     this.network = network;
   }
 
-  /** Whether this machine can hinder packets. */
+  /** Whether this machine can inject network faults. */
   public boolean canBeCut() {
     return network.limitation().isEmpty();
   }
 
-  /** Lets nothing pass in these directions any more. */
+  /** Drops all packets in these directions. */
   public synchronized void cut(Collection<Link> links) throws IOException {
     cut.addAll(links);
     apply();
@@ -55,7 +55,7 @@ public final class Links {
     apply();
   }
 
-  /** Hinders nothing any more. */
+  /** Removes all faults. */
   public synchronized void heal() throws IOException {
     boolean hindered = !cut.isEmpty() || !loss.isEmpty() || !slow.isEmpty() || !altered.isEmpty();
     cut.clear();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** All nodes on 127.0.0.1, told apart by their ports: nothing can come between them. */
+/** All nodes on 127.0.0.1, with different ports. It supports no network faults. */
 final class LoopbackNetwork implements Network {
   private static final String HOST = "127.0.0.1";
   // Below the ports that systems give to outgoing connections: one of those could take the port

@@ -36,7 +36,7 @@ final class NamespaceNetwork implements Network {
     this.subnet = subnet;
   }
 
-  /** Makes one; there can be one at a time for each process. */
+  /** Creates the network; a process can have one at a time. */
   static NamespaceNetwork open(int nodes) throws IOException {
     Namespaces.deleteAbandoned();
     NamespaceNetwork network = new NamespaceNetwork(nodes, freeSubnet());
@@ -94,7 +94,7 @@ final class NamespaceNetwork implements Network {
       try {
         Namespaces.delete(namespace);
       } catch (IOException e) {
-        // The next run deletes it: it is abandoned then.
+        // The next run deletes the abandoned namespace.
       }
     }
     made.clear();

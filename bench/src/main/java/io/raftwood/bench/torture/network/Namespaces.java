@@ -19,7 +19,7 @@ final class Namespaces {
 
   private Namespaces() {}
 
-  /** Why this machine cannot have them; empty = it can. */
+  /** Why this machine cannot have namespaces; empty if it can. */
   static Optional<String> limitation() {
     return SystemCommand.limitation(
         "network namespaces",
@@ -32,12 +32,12 @@ final class Namespaces {
     return "rwt" + ProcessHandle.current().pid();
   }
 
-  /** The words that run a command in namespace {@code name}. */
+  /** The command prefix that runs a program in namespace {@code name}. */
   static List<String> enter(String name) {
     return List.of("nsenter", "--net=/run/netns/" + name);
   }
 
-  /** Deletes what earlier runs left behind that were killed, with the processes in it. */
+  /** Deletes the namespaces that killed runs left behind, and kills their processes. */
   static void deleteAbandoned() throws IOException {
     for (String line : SystemCommand.run("ip netns list").split("\n")) {
       String name = line.split(" ")[0];

@@ -6,26 +6,26 @@ import java.util.Optional;
 
 /** The network of one cluster. Thread-safe; nodes are numbered from 0. */
 public interface Network extends AutoCloseable {
-  /** What it is, for people. */
+  /** A description for reports. */
   String description();
 
-  /** Why packets between nodes cannot be hindered; empty = they can. */
+  /** Why network faults cannot be injected; empty if they can. */
   Optional<String> limitation();
 
   /** Where a node listens. */
   NodePorts address(int node);
 
-  /** The words before a command that is to run where the node lives; empty = none. */
+  /** The command prefix that runs a program in the node's network; may be empty. */
   List<String> enter(int node);
 
   /**
-   * Makes the network hinder what {@code rules} say and nothing else.
+   * Replaces the current faults with {@code rules}.
    *
    * @throws IOException if the machine refuses
    */
   void apply(LinkRules rules) throws IOException;
 
-  /** Takes the network away; may be called more than once. */
+  /** Removes the network; may be called more than once. */
   @Override
   void close();
 }

@@ -3,15 +3,15 @@ package io.raftwood.bench.torture.network;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds out what network this machine can give. */
+/** Selects the kind of network that this machine supports. */
 public final class Networks {
   private Networks() {}
 
-  /** What network is wanted. */
+  /** The requested kind of network. */
   public enum Choice {
-    /** Namespaces if they can be had, else loopback. */
+    /** Namespaces if they are available, else loopback. */
     AUTO,
-    /** Namespaces or nothing. */
+    /** Namespaces, or an error. */
     NAMESPACES,
     /** All nodes on 127.0.0.1. */
     LOOPBACK
@@ -21,7 +21,7 @@ public final class Networks {
    * Makes a network for a new cluster.
    *
    * @param firstPort where free ports are looked for on loopback
-   * @throws IOException if what is wanted cannot be had
+   * @throws IOException if the requested kind is unavailable
    */
   public static Network open(Choice choice, int nodes, int firstPort) throws IOException {
     Optional<String> limitation =

@@ -8,15 +8,13 @@ import java.net.InetSocketAddress;
  * @param host an IPv4 address
  * @param httpPort of the HTTP API
  * @param raftPort of Raft
- * @param redisPort for clients of Redis
+ * @param redisPort for Redis clients
  */
 public record NodePorts(String host, int httpPort, int raftPort, int redisPort) {
-  /** The HTTP API's socket. */
   public InetSocketAddress http() {
     return new InetSocketAddress(host, httpPort);
   }
 
-  /** The socket for clients of Redis. */
   public InetSocketAddress redis() {
     return new InetSocketAddress(host, redisPort);
   }

@@ -1,7 +1,7 @@
 /**
- * Where the nodes of a cluster under torture live, and how packets between them are hindered.
+ * The network of the cluster under test, and its faults.
  *
- * <p>Belongs here: namespaces, links, packet rules, and finding out what this machine can do. Does
- * not belong here: the servers (see {@code cluster}), when to hinder what (see {@code fault}).
+ * <p>Belongs here: namespaces, links, packet rules, and detecting what this machine supports. Does
+ * not belong here: the servers (see {@code cluster}), the schedule (see {@code fault}).
  */
 package io.raftwood.bench.torture.network;

@@ -1,10 +1,10 @@
 package io.raftwood.bench.torture.report;
 
-/** Text in a page. */
+/** HTML escaping. */
 final class Html {
   private Html() {}
 
-  /** {@code text} so that it shows as it is, also within quotes. */
+  /** Escapes {@code text} for elements and quoted attributes. */
   static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

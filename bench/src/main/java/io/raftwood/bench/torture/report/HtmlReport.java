@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Runs as one page that needs nothing else: no script, no other file. */
+/** A self-contained HTML report of runs, without scripts or other files. */
 public final class HtmlReport {
   private static final String HEAD =
       """
@@ -24,12 +24,10 @@ public final class HtmlReport {
 
   private HtmlReport() {}
 
-  /** Writes the page. */
   public static void write(List<RunReport> runs, Path file) throws IOException {
     Files.writeString(file, render(runs));
   }
 
-  /** The page. */
   static String render(List<RunReport> runs) {
     StringBuilder page = new StringBuilder(HEAD);
     long green = runs.stream().filter(RunReport::green).count();

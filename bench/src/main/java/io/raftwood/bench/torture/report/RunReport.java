@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Everything about one run.
+ * The report of one run.
  *
  * @param title what was run
- * @param command repeats it
+ * @param command reproduces the run
  * @param facts lines about machine, network, settings, recovery
  * @param checks all verdicts
  * @param timeline what happened
@@ -36,7 +36,7 @@ public record RunReport(
     return failed ? "RED" : "UNDECIDED";
   }
 
-  /** How many requests ended how. */
+  /** The number of requests by outcome. */
   public String operations() {
     Map<Timeline.End, Integer> ends = new TreeMap<>();
     timeline.marks().forEach(mark -> ends.merge(mark.how(), 1, Integer::sum));
@@ -47,7 +47,7 @@ public record RunReport(
         ends.getOrDefault(Timeline.End.UNKNOWN, 0));
   }
 
-  /** Which faults there were, by kind. */
+  /** The injected faults, by kind. */
   public String faults() {
     Map<String, Integer> kinds = new TreeMap<>();
     timeline.faults().forEach(fault -> kinds.merge(fault.name(), 1, Integer::sum));

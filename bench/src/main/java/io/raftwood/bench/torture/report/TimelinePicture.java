@@ -42,7 +42,7 @@ final class TimelinePicture {
     this.end = last;
   }
 
-  /** The element. */
+  /** The SVG element. */
   String render() {
     faults();
     leaders();
@@ -69,7 +69,7 @@ final class TimelinePicture {
       if (row == rowEnds.size()) {
         rowEnds.add(0L);
       }
-      // Short ones still need room for their names.
+      // Short faults still need space for their names.
       rowEnds.set(row, Math.max(fault.end(), fault.start() + end / 10));
       int y = first + row * ROW;
       box(fault.start(), fault.end(), y, "#e15759", fault.name() + " " + fault.detail());
@@ -130,7 +130,7 @@ final class TimelinePicture {
     top += CHART + 10;
   }
 
-  /** Median and maximum of the answered requests, on a logarithmic scale. */
+  /** Median and maximum of the completed requests, on a logarithmic scale. */
   private void latencies() {
     List<List<Double>> millis = new ArrayList<>();
     for (int i = 0; i < BUCKETS; i++) {

@@ -1,6 +1,6 @@
 /**
- * What a run tells people: lines of text, and a page with a picture.
+ * The reports of a run: text, and an HTML page with a timeline.
  *
- * <p>Belongs here: form. Does not belong here: judging (see {@code check}).
+ * <p>Belongs here: formatting. Does not belong here: checks (see {@code check}).
  */
 package io.raftwood.bench.torture.report;

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Everything that a report can show of one run. Thread-safe. Times are nanoseconds since the
- * timeline was made, from {@link System#nanoTime()}.
+ * The operations, faults and leaders of one run, for its report. Thread-safe. Times are nanoseconds
+ * since the timeline was made, from {@link System#nanoTime()}.
  */
 public final class Timeline {
   private final long origin = System.nanoTime();
@@ -18,24 +18,21 @@ public final class Timeline {
   private final List<Reign> reigns = new ArrayList<>();
   private final Map<String, Reign> present = new TreeMap<>();
 
-  /** How an operation ended, for people. */
+  /** The outcome of an operation. */
   public enum End {
-    /** An answer that says what happened. */
+    /** The response was definite. */
     DONE,
-    /** Certainly nothing happened. */
+    /** The operation certainly had no effect. */
     REFUSED,
-    /** Nobody knows. */
+    /** The operation may have taken effect. */
     UNKNOWN
   }
 
   /**
    * One request of a client.
    *
-   * @param workload whose
-   * @param node who was asked
-   * @param start when it was sent
-   * @param end when the answer was there, or given up
-   * @param how it ended
+   * @param node the node that received it
+   * @param end when the response arrived, or the client gave up
    */
   public record Mark(String workload, int node, long start, long end, End how) {}
 
@@ -43,14 +40,13 @@ public final class Timeline {
    * One fault.
    *
    * @param name its kind
-   * @param detail whom it struck
-   * @param start when it began
+   * @param detail its target
    * @param end when everything was healed
    */
   public record Span(String name, String detail, long start, long end) {}
 
   /**
-   * A time in which one node was seen to lead a group.
+   * A period in which one node was seen to lead a group.
    *
    * @param group the group
    * @param node its leader, empty = none was seen
@@ -60,7 +56,6 @@ public final class Timeline {
    */
   public record Reign(String group, String node, long term, long start, long end) {}
 
-  /** The time now. */
   public long now() {
     return System.nanoTime() - origin;
   }
@@ -73,7 +68,7 @@ public final class Timeline {
     }
   }
 
-  /** How many operations ended with an answer that says what happened. */
+  /** How many operations had a definite response. */
   public long responded() {
     return responded.get();
   }
@@ -83,7 +78,7 @@ public final class Timeline {
     faults.add(new Span(name, detail, start, now()));
   }
 
-  /** Notes who is seen to lead {@code group} now. */
+  /** Records which node is seen to lead {@code group} now. */
   public synchronized void leader(String group, String node, long term) {
     long now = now();
     Reign old = present.get(group);

@@ -3,16 +3,16 @@ package io.raftwood.bench.torture.timeline;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Letting time pass, and waiting for conditions with deadlines. */
+/** Sleeping, and waiting for conditions with deadlines. */
 public final class Waits {
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration CLOSE_POLL = Duration.ofMillis(5);
 
   private Waits() {}
 
-  /** A condition that may fail to find out. */
+  /** A condition whose evaluation may fail. */
   public interface Condition {
-    /** Whether it holds; an {@link java.io.IOException} counts as no. */
+    /** Whether the condition holds; an {@link java.io.IOException} counts as false. */
     boolean holds() throws java.io.IOException;
   }
 
@@ -31,7 +31,7 @@ public final class Waits {
     return until(limit, POLL, condition);
   }
 
-  /** The same for what lasts only a moment, or is measured. */
+  /** Like {@link #until}, but polls faster, for conditions that are brief or are being timed. */
   public static boolean untilAtOnce(Duration limit, Condition condition) {
     return until(limit, CLOSE_POLL, condition);
   }
@@ -44,7 +44,7 @@ public final class Waits {
           return true;
         }
       } catch (java.io.IOException e) {
-        // Not known yet: asked again.
+        // Not known yet: poll again.
       }
       if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
         return false;

@@ -3,8 +3,8 @@ package io.raftwood.bench.torture.timeline;
 import java.time.Duration;
 
 /**
- * A thread that wants to wake up every few milliseconds. How much too late it does says how busy
- * this machine is: what took long meanwhile may have waited for a processor, too.
+ * A scheduling-delay monitor: a thread that sleeps for a few milliseconds at a time. If it wakes up
+ * late, whatever was slow meanwhile may also have waited for a CPU.
  */
 public final class WakeUps implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(5);
@@ -15,7 +15,6 @@ public final class WakeUps implements AutoCloseable {
 
   private WakeUps() {}
 
-  /** Begins to watch. */
   public static WakeUps watched() {
     WakeUps watch = new WakeUps();
     watch.thread.setDaemon(true);
@@ -28,7 +27,7 @@ public final class WakeUps implements AutoCloseable {
     return Duration.ofNanos(longest);
   }
 
-  /** Ends watching; does not wait. */
+  /** Stops the thread, without waiting for it. */
   @Override
   public void close() {
     closed = true;

@@ -16,9 +16,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The cache: unique pieces appended to a few values, and fields raised by 1. Every acknowledged one
- * is there once, in an order that agrees with time. The cache may forget everything when a majority
- * of the nodes loses its memory: then nothing can be said of it.
+ * The cache workload: unique pieces are appended to a few values, and fields are incremented. Every
+ * acknowledged write is present once, in an order that agrees with real time. Nothing is checked if
+ * a majority of the nodes may lose its memory, since the cache may then lose everything.
  */
 public final class AppendWorkload implements Workload {
   private static final int KEYS = 3;
@@ -29,11 +29,7 @@ public final class AppendWorkload implements Workload {
   private final Queue<Observation> counters = new ConcurrentLinkedQueue<>();
   private final Optional<String> notJudged;
 
-  /**
-   * A workload.
-   *
-   * @param notJudged why the cache may forget everything in this run; empty = it may not
-   */
+  /** {@code notJudged} says why the cache may lose everything in this run; empty if it may not. */
   public AppendWorkload(Optional<String> notJudged) {
     this.notJudged = notJudged;
   }
@@ -43,7 +39,7 @@ public final class AppendWorkload implements Workload {
     return Workloads.APPEND;
   }
 
-  /** The cache begins a little later than everything else. */
+  /** The cache becomes available a little later than the rest of the cluster. */
   @Override
   public void prepare(Endpoints endpoints) throws IOException {
     try (WorkloadClient session = endpoints.session(name(), 98)) {

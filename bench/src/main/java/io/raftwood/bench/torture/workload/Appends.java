@@ -35,12 +35,12 @@ final class Appends {
     return false;
   }
 
-  /** Notes that a read that began at {@code start} found {@code elements}. */
+  /** Records that a read that began at {@code start} found {@code elements}. */
   void found(RedisSession session, String key, long start, List<String> elements) {
     history.add(new Append(key, String.join("", elements), false, start, session.now()));
   }
 
-  /** Everything so far. */
+  /** All operations so far. */
   List<Append> history() {
     return List.copyOf(history);
   }

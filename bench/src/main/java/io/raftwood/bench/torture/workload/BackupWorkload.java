@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** One client writes the chain of {@link BackupCheck}, and another takes backups. */
+/**
+ * The backup workload: one client writes the chain of {@link BackupCheck}, and another takes
+ * backups.
+ */
 public final class BackupWorkload implements Workload {
-  /** So that most slots have a record before the first backup. */
+  /** Enough for most slots to have a record before the first backup. */
   private static final int FIRST_RECORDS = 2000;
 
   private static final int BATCH = 500;

@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Accounts in records. A transfer takes from one and gives to another, each by reading the balance
- * and a conditional {@code put} under an idempotency key that is repeated until its outcome is
- * known. In the end all transfers are finished: then the sum must be what it was, and every version
- * must be the number of writes that were answered with success.
+ * The bank workload, with accounts in records. A transfer debits one and credits another, each by a
+ * read and a conditional {@code put} that is retried under an idempotency key until its outcome is
+ * known. Once all transfers are finished, the total must be unchanged, and every version must equal
+ * the number of acknowledged writes.
  */
 public final class BankWorkload implements Workload {
   private static final int ACCOUNTS = 5;
@@ -131,7 +131,6 @@ public final class BankWorkload implements Workload {
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
   }
 
-  /** Transfers, one after another, one request at each step. */
   private final class Transfers implements Client {
     private final WorkloadClient session;
     private final int number;
@@ -168,7 +167,7 @@ public final class BankWorkload implements Workload {
       return change.isPresent() ? write(change.get()) : read(withdrawn ? to : from);
     }
 
-    /** The connections stay: a transfer can be half done. */
+    /** Keeps the connections open, since a transfer may be half done. */
     @Override
     public void close() {}
 
@@ -213,6 +212,6 @@ public final class BankWorkload implements Workload {
     }
   }
 
-  /** A conditional write under way. */
+  /** A conditional write in flight. */
   private record Change(int account, long balance, long version, String id) {}
 }

@@ -52,7 +52,7 @@ enum CensusKind {
     return name().toLowerCase(Locale.ROOT) + owner;
   }
 
-  /** Whether all of it was acknowledged. */
+  /** Returns whether the whole change was acknowledged. */
   boolean change(WorkloadClient session, int owner, List<String> added, List<String> removed) {
     String body =
         Stream.concat(

@@ -16,13 +16,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts and paged walks of collections that span all groups. Each client alone changes its
- * collections, and repeats a change until it is acknowledged, so it knows their content exactly.
+ * The census workload: counts and paged scans of collections that span all groups. Each client
+ * alone changes its collections, and retries a change until it is acknowledged, so it knows their
+ * content exactly.
  */
 public final class CensusWorkload implements Workload {
   private static final int NAMES = 100;
 
-  /** So many names at once that a change nearly always has some on both sides of a cut. */
+  /** Enough names for a change to have some on both sides of a cut, nearly always. */
   private static final int BATCH = 12;
 
   private static final int REPLICAS = 3;
@@ -189,7 +190,7 @@ public final class CensusWorkload implements Workload {
       return true;
     }
 
-    /** Ends the walk that is under way, and makes one of the final state. */
+    /** Finishes the current scan, and scans the final state. */
     void finish(WorkloadClient session) throws IOException {
       String series = kind.series(owner);
       FinalReads.require("a change of " + series, () -> added.isEmpty() || change(session));

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A few fields of a hash, raised by 1 with {@code hincrby}, partly under idempotency keys and then
- * repeated until the outcome is known; read by {@code hget}. No raise may get lost or happen twice.
+ * The counter workload: a few hash fields are incremented by {@code hincrby}, some with idempotency
+ * keys and retries, and read by {@code hget}. No increment may be lost or applied twice.
  */
 public final class CounterWorkload implements Workload {
   private static final int FIELDS = 4;
@@ -119,7 +119,7 @@ public final class CounterWorkload implements Workload {
           }
           return true;
         }
-        // A counter is always there and a number: any other answer than success is none.
+        // A counter always exists and is a number, so only success is a definite response.
         maybeDone |= response.meaning() != KvResponse.Meaning.FAILED;
         Pace.afterFailure();
       }
@@ -129,7 +129,7 @@ public final class CounterWorkload implements Workload {
       return false;
     }
 
-    /** As a client does whose connection broke before the answer: it must get the same one. */
+    /** Retries like a client that lost the response: the retry must get an equal one. */
     private void repeat(String target, String id, long value) {
       KvResponse again = session.write(session.anyNode(), target, "", Optional.of(id));
       if (again.meaning() == KvResponse.Meaning.OK) {

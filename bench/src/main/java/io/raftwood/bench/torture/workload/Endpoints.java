@@ -8,12 +8,12 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * Where and how workloads reach the cluster.
+ * The cluster's addresses and the settings of workloads' clients.
  *
  * @param nodes the nodes' HTTP sockets
- * @param redis their sockets for clients of Redis, if these are open
+ * @param redis their Redis sockets, if these are open
  * @param timeout of one request
- * @param timeline every request is noted there
+ * @param timeline records every request
  * @param seed of all choices
  */
 public record Endpoints(
@@ -27,17 +27,17 @@ public record Endpoints(
     redis = List.copyOf(redis);
   }
 
-  /** Without sockets for clients of Redis. */
+  /** Endpoints without Redis sockets. */
   public Endpoints(List<InetSocketAddress> nodes, Duration timeout, Timeline timeline, long seed) {
     this(nodes, List.of(), timeout, timeline, seed);
   }
 
-  /** A client's connections. */
+  /** An HTTP client's connections. */
   WorkloadClient session(String workload, int client) {
     return new WorkloadClient(this, workload, choices(workload, client));
   }
 
-  /** The same for a client of Redis. */
+  /** A Redis client's connections. */
   RedisSession redisSession(String workload, int client) {
     return new RedisSession(this, workload, choices(workload, client));
   }

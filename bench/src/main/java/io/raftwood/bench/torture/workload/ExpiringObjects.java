@@ -9,13 +9,13 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Objects that one client makes, one after the other. Each expires as a whole, neither early nor
- * never, unless the client makes it stay, or removes it: then what it makes under the same name
- * must stay. Nobody else changes them, so it is known which of these has happened. One that was
- * seen expired is read again, at any node: it must not come back.
+ * The expiring objects of one client, created one after another. Each must expire atomically, not
+ * early, and eventually, unless the client persists or deletes it; what it then creates under that
+ * name must stay. No other client changes them, so the client knows which case applies. An expired
+ * object is read again at any node, and must not reappear.
  */
 final class ExpiringObjects {
-  /** What each of them has at first. */
+  /** The initial elements of each object. */
   static final Set<String> ELEMENTS = Set.of("a", "b");
 
   /** Clocks may be 5 % too fast, and get nearer to the wall clock by 0.5 %. */
@@ -34,7 +34,7 @@ final class ExpiringObjects {
   /**
    * An object that is to expire.
    *
-   * @param earliestEnd the time of the run before which it must not
+   * @param earliestEnd the time of the run before which it must not expire
    * @param expiry of each element: may have happened until it is known
    */
   private record Life(
@@ -62,7 +62,7 @@ final class ExpiringObjects {
     return present.isEmpty();
   }
 
-  /** Makes the next one; its name is new. */
+  /** Creates the next object, under a new name. */
   boolean make(int node, RedisObject object) {
     int millis = 1 + session.random().nextInt(lifetimeMax);
     long start = session.now();
@@ -80,7 +80,7 @@ final class ExpiringObjects {
     return true;
   }
 
-  /** Looks at the present one, and now and then keeps it from expiring. */
+  /** Reads the current object, and sometimes cancels its expiry. */
   boolean goOn(int node) {
     Life life = present.orElseThrow();
     int choice = session.random().nextInt(100);
@@ -123,9 +123,9 @@ final class ExpiringObjects {
   }
 
   /**
-   * Takes note of what kept it from expiring.
+   * Records the cancellation of an expiry.
    *
-   * @param outcome absent if it had expired before
+   * @param outcome absent if the object had already expired
    */
   private boolean prevented(Life life, OperationOutcome outcome) {
     if (outcome instanceof OperationOutcome.Failed) {
@@ -149,8 +149,8 @@ final class ExpiringObjects {
   }
 
   /**
-   * Whether the present one has expired, and those that were kept from it would have by now. Asked
-   * when the client has ended.
+   * Whether the current object has expired, and the cancelled expiries would have passed. Called
+   * after the client has stopped.
    */
   boolean isOver(ObjectOperations last) {
     return session.now() > lastEnd
@@ -159,7 +159,7 @@ final class ExpiringObjects {
             .orElse(true);
   }
 
-  /** From now on what has not expired contradicts the history. */
+  /** From now on an object that has not expired contradicts the history. */
   void end() {
     present.ifPresent(life -> life.end(ObjectOperations.DONE));
     present = Optional.empty();

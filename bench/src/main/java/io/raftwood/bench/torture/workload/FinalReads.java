@@ -4,14 +4,14 @@ import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Looking at a cluster that is whole again: it has to answer, if not at once. */
+/** Requests to a healed cluster, which must respond, though perhaps not at once. */
 final class FinalReads {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private FinalReads() {}
 
   /**
-   * Tries until it works.
+   * Retries until the attempt succeeds.
    *
    * @throws IOException if it does not within half a minute
    */

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A stream with a consumer group. Consumers acknowledge most of what they read, and claim what
- * others have left pending or never received.
+ * The consumer group workload, on one stream. Consumers acknowledge most of what they read, and
+ * claim what others have left pending or never received.
  */
 public final class GroupsWorkload implements Workload {
   private static final String STREAM = "stream:jobs";

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Values of up to 32 MiB, the largest that there may be, from eight clients at once, each with a
- * key of its own: what is read is whole, and what was written last.
+ * The large-value workload: eight clients write values of up to the limit of 32 MiB, each to its
+ * own key. Every value read must be intact and current.
  */
 public final class LargeWorkload implements Workload {
   private static final int CLIENTS = 8;
@@ -24,7 +24,7 @@ public final class LargeWorkload implements Workload {
   private static final int SMALLEST_POWER = 4;
   private static final int LARGEST_POWER = 24;
 
-  /** Each byte is written to two logs and tables at least, and disks have an end. */
+  /** Each byte is written to at least two logs and tablets, and disk space is limited. */
   private static final long TOTAL_MAX = 3L << 30;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -133,7 +133,7 @@ public final class LargeWorkload implements Workload {
       return total.addAndGet(size) > TOTAL_MAX ? 1 << SMALLEST_POWER : size;
     }
 
-    /** Reads the value; false if the answer does not tell it. */
+    /** Reads the value; false if the response is not definite. */
     boolean read(WorkloadClient reader, int node) {
       KvResponse response = reader.read(node, "/get?consistency=linearizable&key=" + key());
       if (response.meaning() == KvResponse.Meaning.ABSENT) {
@@ -153,7 +153,7 @@ public final class LargeWorkload implements Workload {
       return true;
     }
 
-    /** Tells which one it is, and is the same everywhere. */
+    /** A deterministic value that identifies its write. */
     private String value(int which, int size) {
       String head = which + " of " + size + " ";
       return head + Character.toString('a' + which % 26).repeat(size - head.length());

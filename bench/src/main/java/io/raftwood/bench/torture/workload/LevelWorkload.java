@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An operator raises the feature level while faults strike. The records that were stored before
- * move into the order of their names, and the clients of {@link RangeWorkload} write and list
- * theirs meanwhile.
+ * The feature level workload: an operator raises the level under faults. Older records are migrated
+ * into name order, while the clients of {@link RangeWorkload} write and list theirs.
  */
 public final class LevelWorkload implements Workload {
-  /** Enough for a move of many steps, so that faults meet it half done. */
+  /** Enough for a migration of many steps, so that faults hit it halfway. */
   private static final int OLD_RECORDS = 30_000;
 
   private static final int BATCH = 250;
@@ -136,7 +135,7 @@ public final class LevelWorkload implements Workload {
     ranges.keep(directory);
   }
 
-  /** From a moment that the seed chooses it asks for the raise, until that is accepted. */
+  /** Requests the new level from a moment that the seed chooses, until that is accepted. */
   private final class Operator implements Client {
     private final WorkloadClient session;
     private final long due;

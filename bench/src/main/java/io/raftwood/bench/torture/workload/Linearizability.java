@@ -6,7 +6,7 @@ import io.raftwood.bench.history.Verdict;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.time.Duration;
 
-/** The checker's verdict on a workload's history, as a result. */
+/** Runs the linearizability checker on a workload's history, and makes a result of its verdict. */
 final class Linearizability {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

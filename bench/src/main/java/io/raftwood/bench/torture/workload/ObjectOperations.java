@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Carries out calls about objects and records what they say of each element. Elements have no
- * versions, so they are recorded as entries of a tree are. Not thread-safe.
+ * Executes commands on objects, and records what they show of each element. Elements have no
+ * versions, so they are recorded like tree entries. Not thread-safe.
  */
 final class ObjectOperations {
   /** The element is there, or was there until it was removed. */
   static final OperationOutcome DONE = OperationOutcome.written(1);
 
-  /** No element ever explains it. */
+  /** An outcome that no state of an element explains. */
   private static final OperationOutcome IMPOSSIBLE = OperationOutcome.written(-1);
 
   /** Equal to no reply. */
@@ -36,10 +36,10 @@ final class ObjectOperations {
   private long written;
 
   /**
-   * Calls of one client.
+   * The operations of one client.
    *
-   * @param number that no other client has
-   * @param faults what is wrong with whole objects
+   * @param number unique among the clients
+   * @param faults collects violations that concern whole objects
    */
   ObjectOperations(
       RedisSession session, int number, HistoryRecorder recorder, Queue<String> faults) {
@@ -49,7 +49,7 @@ final class ObjectOperations {
     this.faults = faults;
   }
 
-  /** Adds an element; what is there stays. False if nobody knows whether that was done. */
+  /** Adds an element unless it exists. False if the outcome is unknown. */
   boolean add(int node, RedisObject object, String element) {
     String value = nextValue(object);
     HistoryRecorder.Invocation call = invoke(object, element, new Action.Insert(value));
@@ -104,7 +104,7 @@ final class ObjectOperations {
     return Optional.of(found);
   }
 
-  /** Reads a whole object and removes it, at one moment: so the reply tells what was removed. */
+  /** Atomically reads and deletes an object, so that the reply shows what was deleted. */
   boolean clear(int node, RedisObject object, Collection<String> elements) {
     Map<String, HistoryRecorder.Invocation> removals = invoke(object, elements, removal());
     Object reply = session.transaction(node, List.of(object.all(), "DEL " + object.name()));
@@ -133,7 +133,7 @@ final class ObjectOperations {
     return outcome;
   }
 
-  /** Makes an object that expires after {@code millis}; nothing has its name. */
+  /** Creates an object under an unused name, to expire after {@code millis}. */
   OperationOutcome make(int node, RedisObject object, Collection<String> elements, int millis) {
     List<HistoryRecorder.Invocation> additions = new ArrayList<>();
     List<String> calls = new ArrayList<>();
@@ -149,17 +149,17 @@ final class ObjectOperations {
     return outcome;
   }
 
-  /** Takes note that the elements will vanish by themselves, from now on at any time. */
+  /** Records that the elements may expire at any time from now on. */
   Collection<HistoryRecorder.Invocation> expiry(RedisObject object, Collection<String> elements) {
     return invoke(object, elements, removal()).values();
   }
 
-  /** What a reply means that is the number of elements or objects, at most 1. */
+  /** The outcome of a reply that counts elements or objects, at most 1. */
   static OperationOutcome count(Object reply, OperationOutcome ifNone) {
     return reply.equals(0L) ? ifNone : expect(reply, 1L);
   }
 
-  /** What a reply means that is {@code expected}, or a refusal. */
+  /** The outcome of a reply that should be {@code expected} or an error. */
   static OperationOutcome expect(Object reply, Object expected) {
     // Each name is used for one kind of object only.
     if (reply instanceof Refusal refusal && !refusal.text().startsWith("WRONGTYPE")) {

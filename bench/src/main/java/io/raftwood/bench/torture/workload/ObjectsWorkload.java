@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Hashes, sets and sorted sets of Redis' clients: some that everybody changes and removes, some
+ * The workload of Redis hashes, sets and sorted sets: some that all clients change and delete, some
  * that only grow, and some that expire. Each element must be linearizable, and every node must show
  * all of them at the end.
  */
@@ -34,16 +34,15 @@ public final class ObjectsWorkload implements Workload {
   private final int lifetimeMax;
   private final Duration patience;
 
-  /** A workload. */
   public ObjectsWorkload() {
     this(LIFETIME_MAX, PATIENCE);
   }
 
   /**
-   * The same with other times.
+   * A workload with other times.
    *
-   * @param lifetimeMax in milliseconds, of what expires
-   * @param patience how much later it may expire when all faults are over
+   * @param lifetimeMax of expiring objects, in milliseconds
+   * @param patience how late an object may expire once all faults are over
    */
   ObjectsWorkload(int lifetimeMax, Duration patience) {
     this.lifetimeMax = lifetimeMax;

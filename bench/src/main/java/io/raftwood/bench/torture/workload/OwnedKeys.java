@@ -9,22 +9,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The keys below a prefix that one client alone writes, as they must be. Names are in ASCII, so
- * their order is that of their bytes. Used by one thread after the other.
+ * The expected state of the keys below a prefix that only one client writes. Names are ASCII, so
+ * they sort like their bytes. For one thread at a time.
  */
 final class OwnedKeys {
   private final String prefix;
   private final TreeMap<String, String> values = new TreeMap<>();
 
-  /** Whose last write may have happened, or may still happen. */
+  /** The keys whose last write has an unknown outcome. */
   private final Set<String> open = new HashSet<>();
 
-  /** Nothing is there. */
   OwnedKeys(String prefix) {
     this.prefix = prefix;
   }
 
-  /** What all of them begin with. */
   String prefix() {
     return prefix;
   }
@@ -46,7 +44,7 @@ final class OwnedKeys {
   /**
    * How {@code shown} differs from what it must be.
    *
-   * @param shown {@code key=value} in the order of the answers
+   * @param shown {@code key=value} in the order of the responses
    * @param from the first name
    * @param to the one behind the last, not before {@code from}
    */

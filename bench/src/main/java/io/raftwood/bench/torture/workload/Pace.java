@@ -3,19 +3,19 @@ package io.raftwood.bench.torture.workload;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.time.Duration;
 
-/** How fast clients go. */
+/** The pauses of clients. */
 public final class Pace {
   private static final Duration NORMAL = Duration.ofMillis(12);
   private static final Duration AFTER_FAILURE = Duration.ofMillis(60);
 
   private Pace() {}
 
-  /** Between two things of one client. */
+  /** Pauses between two steps of a client. */
   public static void normal() {
     Waits.pause(NORMAL);
   }
 
-  /** After an answer that did not say what happened. */
+  /** Pauses after a step without a definite response. */
   public static void afterFailure() {
     Waits.pause(AFTER_FAILURE);
   }

@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 
 /**
- * Pub/sub, with subscribers at every node. A message to a shared channel is pushed to a list of the
- * same name in the same transaction or script, so the list shows what was committed, and in which
- * order. One channel has a single publisher instead, who uses plain {@code PUBLISH}.
+ * The pub/sub workload, with subscribers at every node. A message to a shared channel is pushed to
+ * a list of the same name in the same transaction or script, so the list shows what was committed,
+ * and in which order. One channel has a single publisher instead, which uses plain {@code PUBLISH}.
  */
 public final class PubSubWorkload implements Workload {
   private static final List<String> SHARED = List.of("news:0", "news:1");
@@ -68,7 +68,7 @@ public final class PubSubWorkload implements Workload {
     }
   }
 
-  /** A subscriber that is neither closed nor served has a gap without an end. */
+  /** An open subscriber that receives nothing more has missed messages, although no gap shows. */
   private void awaitNewMessage(RedisSession session, String channel) throws IOException {
     long start = session.now();
     FinalReads.require(

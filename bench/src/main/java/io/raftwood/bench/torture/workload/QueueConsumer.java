@@ -23,7 +23,7 @@ final class QueueConsumer implements AutoCloseable {
   private final int node;
   private final Consumer<Pop> history;
 
-  /** Those of the present connection, whose fate is not known yet. */
+  /** The pops of the current connection, whose fate is not known yet. */
   private final List<Pop> pops = new ArrayList<>();
 
   private Optional<String> awaited = Optional.empty();
@@ -51,7 +51,9 @@ final class QueueConsumer implements AutoCloseable {
     }
   }
 
-  /** If it waits for {@code key}, the node sees it leave; it still reads what was sent to it. */
+  /**
+   * Half-closes the connection if it waits for {@code key}; replies already sent are still read.
+   */
   void abandon(String key) {
     if (awaited.equals(Optional.of(key))) {
       connection.endOutput();

@@ -19,8 +19,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 /**
- * Job queues on lists. Workers take from two with {@code BLPOP}, and now and then leave while they
- * wait for the second. From a third they move elements to a list that keeps them all.
+ * The job queue workload, on lists. Workers take from two with {@code BLPOP}, and now and then
+ * leave while they wait for the second. From a third they move elements to a list that keeps them
+ * all.
  */
 public final class QueuesWorkload implements Workload {
   private static final String PLAIN = "queue:plain";

@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 
 /**
- * Ranges of names. Each client alone writes the keys below its own prefix, while the others write
- * between them, so every range that it reads, page by page and at any node, must be exactly what it
- * left there.
+ * The range workload. Each client alone writes the keys below its own prefix, while the others
+ * write between them, so every range that it reads, page by page and at any node, must be exactly
+ * what it left there.
  */
 public final class RangeWorkload implements Workload {
   private static final int NAMES = 300;
@@ -180,7 +180,7 @@ public final class RangeWorkload implements Workload {
       return done;
     }
 
-    /** Repeats it until it is known to have happened, or that seems vain. */
+    /** Retries a write until it is acknowledged, or the attempts are used up. */
     private boolean write(String target, String body) {
       Optional<String> id = Optional.of("range-" + number + "-" + writes);
       for (int attempt = 0; attempt < RecordOperations.TRIES; attempt++) {

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Carries out operations on versioned records and records them. Not thread-safe. */
+/** Executes operations on versioned records, and records them in a history. Not thread-safe. */
 final class RecordOperations {
-  /** After so many the outcome of a write is left open. */
+  /** After this many attempts a write's outcome is recorded as unknown. */
   static final int TRIES = 8;
 
   private final HistoryRecorder recorder;
@@ -22,7 +22,7 @@ final class RecordOperations {
   }
 
   /**
-   * Carries out one operation.
+   * Executes one operation.
    *
    * @param value what a read that found the record has read
    */
@@ -33,7 +33,7 @@ final class RecordOperations {
     return response;
   }
 
-  /** Carries out a write as often as it takes to know what happened, or until that seems vain. */
+  /** Retries a write until its outcome is known, at most {@link #TRIES} times. */
   KvResponse untilKnown(String key, Action action, Supplier<KvResponse> request) {
     HistoryRecorder.Invocation call = recorder.invoke(client, key, action);
     boolean maybeDone = false;
@@ -50,7 +50,7 @@ final class RecordOperations {
     return response;
   }
 
-  /** Whether the answer says what happened. */
+  /** Whether the response is definite. */
   static boolean told(KvResponse response) {
     return response.meaning() != KvResponse.Meaning.UNKNOWN
         && response.meaning() != KvResponse.Meaning.FAILED;
@@ -58,7 +58,7 @@ final class RecordOperations {
 
   /** What {@code response} means in a history. */
   static OperationOutcome outcome(Action action, KvResponse response, Optional<String> value) {
-    // A stale answer promises nothing, so it is no evidence either.
+    // A stale response promises nothing, so it is no evidence either.
     if (response.stale()) {
       return new OperationOutcome.Failed();
     }

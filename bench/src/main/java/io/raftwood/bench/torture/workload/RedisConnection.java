@@ -27,20 +27,20 @@ final class RedisConnection implements AutoCloseable {
     this.timeoutMillis = (int) timeout.toMillis();
   }
 
-  /** An error that the server answered. */
+  /** An error reply. */
   record Refusal(String text) {
-    /** Whether the call may take effect all the same. */
+    /** Whether the command may still take effect. */
     boolean isUnknown() {
       return !text.contains("nothing was done") && !text.startsWith("EXECABORT");
     }
   }
 
   /**
-   * Sends {@code calls} at once; words are separated by spaces. Each reply is a number, a string, a
-   * list, a {@link Refusal}, or an empty list where there is nothing. Without a connection there is
-   * one refusal for all.
+   * Sends {@code calls} at once; arguments are separated by spaces. Each reply is a number, a
+   * string, a list, a {@link Refusal}, or an empty list where there is nothing. Without a
+   * connection there is one refusal for all.
    *
-   * @throws IOException when not all were answered: any of them may take effect
+   * @throws IOException if not all got a reply: any of them may take effect
    */
   List<Object> ask(String... calls) throws IOException {
     try {
@@ -73,12 +73,12 @@ final class RedisConnection implements AutoCloseable {
     return connected().awaitInput(time) ? Optional.of(reply()) : Optional.empty();
   }
 
-  /** Tells the node that nothing more will be sent. */
+  /** Half-closes the connection. */
   void endOutput() {
     try {
       socket.shutdownOutput();
     } catch (IOException e) {
-      // It has ended already.
+      // The connection is already closed.
     }
   }
 
@@ -132,7 +132,7 @@ final class RedisConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is given up.
+      // The socket is discarded anyway.
     }
   }
 }

@@ -5,18 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A hash, set or sorted set of Redis' clients, and the calls about it. */
+/** A Redis hash, set or sorted set, and the commands for it. */
 record RedisObject(Kind kind, String name) {
-  /** What every member of a set has for a value. */
+  /** The value that stands for any member of a set. */
   private static final String MEMBER = "member";
 
-  /** What it is. The calls get name, element and value. */
+  /** The type of an object. Its command templates take name, element and value. */
   enum Kind {
-    /** Fields with values. */
     HASH("HSETNX %s %s %s", "HSET %s %s %s", "HDEL", "HGET", "HGETALL %s"),
-    /** Members. */
     SET("SADD %s %s", "SADD %s %s", "SREM", "SISMEMBER", "SMEMBERS %s"),
-    /** Members with scores. */
     SORTED_SET(
         "ZADD %1$s NX %3$s %2$s",
         "ZADD %1$s %3$s %2$s", "ZREM", "ZSCORE", "ZRANGE %s 0 -1 WITHSCORES");
@@ -36,12 +33,12 @@ record RedisObject(Kind kind, String name) {
     }
   }
 
-  /** What an element has for a value that is given {@code number}. */
+  /** The value of an element that is assigned {@code number}. */
   String value(long number) {
     return kind == Kind.SET ? MEMBER : Long.toString(number);
   }
 
-  /** Adds an element; what is there stays. */
+  /** The command that adds an element unless it exists. */
   String add(String element, String value) {
     return kind.add.formatted(name, element, value);
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One client of Redis: a connection to every node, and the source of its choices. It repeats
- * nothing by itself. Not thread-safe.
+ * One Redis client: a connection to every node, and its random generator. It never retries. Not
+ * thread-safe.
  */
 final class RedisSession implements AutoCloseable {
   private final Endpoints endpoints;
@@ -23,12 +23,10 @@ final class RedisSession implements AutoCloseable {
     endpoints.redis().forEach(node -> nodes.add(new RedisConnection(node, endpoints.timeout())));
   }
 
-  /** The source of choices. */
   Random random() {
     return random;
   }
 
-  /** A node to ask. */
   int anyNode() {
     return random.nextInt(nodes.size());
   }
@@ -38,16 +36,15 @@ final class RedisSession implements AutoCloseable {
     return endpoints.timeline().now();
   }
 
-  /** The reply to one call. */
   Object ask(int node, String call) {
     return askAll(node, List.of(call)).get(0);
   }
 
   /**
-   * Reads what a transaction is to depend on.
+   * Watches keys, and reads what a transaction is to depend on.
    *
    * @param keys separated by spaces; the next transaction does nothing if one of them changes
-   * @return the replies to {@code reads}; nothing, and nothing is watched, if not all were answered
+   * @return the replies to {@code reads}; nothing, and nothing is watched, if any command failed
    */
   List<Object> watch(int node, String keys, List<String> reads) {
     List<String> calls = new ArrayList<>(List.of("WATCH " + keys));
@@ -61,7 +58,7 @@ final class RedisSession implements AutoCloseable {
   }
 
   /**
-   * Has {@code calls} carried out as one.
+   * Executes {@code calls} between {@code MULTI} and {@code EXEC}.
    *
    * @return the list of their replies, an empty one if a watched key had changed, or a {@link
    *     RedisConnection.Refusal}
@@ -73,13 +70,13 @@ final class RedisSession implements AutoCloseable {
     List<Object> replies = askAll(node, all);
     Object last = replies.get(replies.size() - 1);
     if (last instanceof RedisConnection.Refusal) {
-      // What it watches, and an open MULTI, must not meet the next call.
+      // Watched keys and an open MULTI must not affect the next command.
       nodes.get(node).close();
     }
     return last;
   }
 
-  /** The replies to a pipeline; a single refusal that may hide changes if the connection broke. */
+  /** The replies to a pipeline; a single error of unknown outcome if the connection broke. */
   List<Object> askAll(int node, List<String> calls) {
     long start = now();
     List<Object> replies;

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Strings of Redis' clients: registers that everybody sets and gets, and pipelines that read what
- * they have written. Thread-safe.
+ * The string operations of the Redis workload: shared registers, and pipelines that read their own
+ * writes. Thread-safe.
  */
 final class RedisStrings {
   /** The keys that all clients share. They always exist. */
@@ -31,7 +31,6 @@ final class RedisStrings {
   private final AtomicLong pipelines = new AtomicLong();
   private final Queue<String> faults = new ConcurrentLinkedQueue<>();
 
-  /** Makes the registers. */
   void prepare(RedisSession session, int client) throws IOException {
     for (String key : REGISTERS) {
       HistoryRecorder.Invocation call = recorder.invoke(client, key, new Action.Insert("0"));
@@ -40,7 +39,7 @@ final class RedisStrings {
     }
   }
 
-  /** Does one thing; false if the client was not told what happened. */
+  /** Performs one operation; false if its reply was not definite. */
   boolean step(RedisSession session, int client, int node) {
     String key = anyRegister(session);
     return switch (session.random().nextInt(5)) {
@@ -79,7 +78,7 @@ final class RedisStrings {
   }
 
   /**
-   * {@code SET} tells neither a version nor the old value, so it is recorded as a removal and an
+   * {@code SET} returns neither a version nor the old value, so it is recorded as a removal and an
    * insertion. That allows nothing more, because no read is recorded as finding nothing.
    */
   private Invoked set(int client, String key) {
@@ -114,7 +113,7 @@ final class RedisStrings {
         });
   }
 
-  /** Calls that are sent at once, about a key that nobody else writes: every reply is known. */
+  /** A pipeline on a key that no other client writes, so that every reply is predictable. */
   private boolean pipeline(RedisSession session, int client, int node) {
     long value = lastValue.incrementAndGet();
     String key = pipelineKeys.computeIfAbsent(client, any -> "pipeline:" + value);
@@ -137,7 +136,7 @@ final class RedisStrings {
     return true;
   }
 
-  /** An {@code INCR} that finds no number has not failed: it came out of its turn. */
+  /** An {@code INCR} that finds no number is not a failure, but shows reordering. */
   private static boolean isFailure(Object reply) {
     return reply instanceof Refusal refusal && !refusal.text().contains("not an integer");
   }
@@ -156,7 +155,6 @@ final class RedisStrings {
         : CheckResult.passed(name, pipelines + " pipelines");
   }
 
-  /** Writes what was recorded into files of {@code directory}. */
   void keep(Path directory) throws IOException {
     recorder.writeTo(directory.resolve("redis-strings.jsonl"));
     Files.write(directory.resolve("redis-pipelines.txt"), faults);

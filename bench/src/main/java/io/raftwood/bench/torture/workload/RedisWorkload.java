@@ -13,11 +13,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What clients of Redis do. Counters of all kinds are raised by 1, and none may count twice.
- * Transfers between accounts watch both, read them, and write what they have worked out: if one is
- * written from an old balance, or a transfer is done by half, the sum of all accounts is wrong. A
- * client repeats nothing whose outcome it does not know. Registers and pipelines are in {@link
- * RedisStrings}.
+ * The Redis workload. Counters of all types are incremented, and no increment may count twice.
+ * Transfers watch two accounts, read them and write the new balances: a stale balance or a partial
+ * transfer changes the total. A client never retries a command of unknown outcome. Registers and
+ * pipelines are in {@link RedisStrings}.
  */
 public final class RedisWorkload implements Workload {
   private static final int ACCOUNTS = 5;
@@ -36,7 +35,7 @@ public final class RedisWorkload implements Workload {
   private final RedisStrings strings = new RedisStrings();
   private final AtomicLong looks = new AtomicLong();
 
-  /** The calls that raise a number and read it. */
+  /** The commands that increment and read a counter. */
   private record Counter(String raise, String read) {}
 
   @Override
@@ -110,7 +109,7 @@ public final class RedisWorkload implements Workload {
     private final RedisSession session;
     private final int number;
 
-    /** Transfers: done for certain, perhaps, and given up since another one came first. */
+    /** Transfers that committed, that have an unknown outcome, and that a conflict aborted. */
     private final AtomicLong done = new AtomicLong();
 
     private final AtomicLong unknown = new AtomicLong();
@@ -156,7 +155,7 @@ public final class RedisWorkload implements Workload {
         }
         return false;
       }
-      // A score is told as text.
+      // A score is a bulk string.
       long value = Long.parseLong(reply.toString());
       counts.add(Observation.of(counter.read(), true, start, session.now(), value));
       return true;
@@ -221,7 +220,9 @@ public final class RedisWorkload implements Workload {
       return true;
     }
 
-    /** Whether {@code client}'s transfers were counted; each of unknown outcome once at most. */
+    /**
+     * Checks the count of {@code client}'s transfers; one of unknown outcome counts at most once.
+     */
     boolean judge(int node, RedisClient client) {
       Object reply = session.ask(node, "GET " + client.transfers());
       if (reply instanceof RedisConnection.Refusal) {

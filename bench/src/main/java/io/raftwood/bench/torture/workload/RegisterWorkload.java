@@ -14,9 +14,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A few keys: {@code put}, with and without {@code ver} and {@code Idempotency-Key}, {@code del},
- * linearizable and plain {@code get}, {@code get2}. All of it must be linearizable, plain reads
- * that are marked stale excepted; no comparison may ever find two copies that differ.
+ * The register workload: {@code put}, with and without {@code ver} and {@code Idempotency-Key},
+ * {@code del}, linearizable and plain {@code get}, {@code get2}. All must be linearizable, except
+ * plain reads that are marked stale; no comparison may ever find two copies that differ.
  */
 public final class RegisterWorkload implements Workload {
   private static final int SECONDS_MAX = 20;
@@ -133,7 +133,7 @@ public final class RegisterWorkload implements Workload {
       return choice < 92 ? putUntilKnown(key, version) : del(node, key, choice < 96 ? 0 : version);
     }
 
-    /** Nothing is said of it, but that it is there, or gone, on all replicas alike. */
+    /** Puts an expiring record, which only the comparison of replicas checks. */
     private KvResponse putForAWhile(int node) {
       int seconds = 1 + session.random().nextInt(SECONDS_MAX);
       String target = "/put?key=for-a-while-" + nextValue() + "&ttl=" + seconds;

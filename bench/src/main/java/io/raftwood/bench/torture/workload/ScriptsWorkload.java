@@ -19,8 +19,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Lua scripts: locks, a rate limiter, and transfers between accounts that the script itself picks
- * at random. They are loaded once and then called by SHA-1, so they have to survive every fault.
+ * The Lua workload: locks, a rate limiter, and transfers between accounts that the script itself
+ * picks at random. They are loaded once and then called by SHA-1, so they have to survive every
+ * fault.
  */
 public final class ScriptsWorkload implements Workload {
   private static final List<String> LOCKS = List.of("script-lock:0", "script-lock:1");
@@ -49,7 +50,10 @@ public final class ScriptsWorkload implements Workload {
         "local used = tonumber(redis.call('get', KEYS[1]) or 0)"
             + " if used >= tonumber(ARGV[1]) then return 0 end"
             + " redis.call('set', KEYS[1], used + 1) return used + 1"),
-    /** Returns the number of transfers so far. The replicas have to agree on time and chance. */
+    /**
+     * Returns the number of transfers so far. The replicas have to agree on time and random
+     * numbers.
+     */
     TRANSFER(
         "local from, to = math.random(5), math.random(5)"
             + " local has = tonumber(redis.call('hget', KEYS[1], from) or 100)"
@@ -174,7 +178,7 @@ public final class ScriptsWorkload implements Workload {
       return !(reply instanceof Refusal);
     }
 
-    /** For whoever holds it, who may never have learned that. */
+    /** Releases a lock for its holder, which may never have learned that it holds it. */
     private boolean release(int node, String lock) {
       Object holder = holder(node, lock);
       if (!(holder instanceof String token)) {

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Two sets: one to which members are added once each, and which every node must show whole at the
- * end by {@code smembers}; and one with a few members that everybody adds, removes and looks for,
+ * The set workload. Each member of one set is added once, and every node must list all of them by
+ * {@code smembers} at the end. All clients add, remove and test the few members of a second set,
  * which must be linearizable.
  */
 public final class SetWorkload implements Workload {

@@ -22,9 +22,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A few members of two sorted sets: {@code zadd} with scores that are never used twice, {@code
- * zrem}, {@code zscore}, and {@code zrangebyrank} of everything, which counts as a read of every
- * member. Each member must be linearizable, every page in order.
+ * The sorted set workload, on a few members of two sets: {@code zadd} with scores that are never
+ * used twice, {@code zrem}, {@code zscore}, and {@code zrangebyrank} of everything, which counts as
+ * a read of every member. Each member must be linearizable, every page in order.
  */
 public final class SortedSetWorkload implements Workload {
   private static final int TABLES = 2;
@@ -142,7 +142,7 @@ public final class SortedSetWorkload implements Workload {
           Optional.empty());
     }
 
-    /** One look at all members. */
+    /** Reads all members in one page. */
     boolean page(int node, String table, String consistency) throws JSONException {
       List<HistoryRecorder.Invocation> reads = new ArrayList<>();
       for (int i = 0; i < MEMBERS; i++) {

@@ -21,7 +21,10 @@ final class Subscriber implements AutoCloseable {
   private long confirmedAt = Long.MAX_VALUE;
   private boolean open = true;
 
-  /** Sends {@code command} with {@code names}; {@code history} is told when it has ended. */
+  /**
+   * Sends {@code command} with {@code names}; {@code history} gets the messages when the connection
+   * ends.
+   */
   Subscriber(
       Endpoints endpoints,
       int node,
@@ -39,7 +42,7 @@ final class Subscriber implements AutoCloseable {
     }
   }
 
-  /** Takes what has come; false if the connection has ended. */
+  /** Reads the messages that have arrived; false if the connection has ended. */
   boolean poll() {
     try {
       while (open) {
@@ -66,7 +69,7 @@ final class Subscriber implements AutoCloseable {
     }
   }
 
-  /** What it has received from {@code channel}. */
+  /** The messages received from {@code channel}. */
   List<String> received(String channel) {
     return messages.getOrDefault(channel, List.of());
   }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Makes random transactions on the keys of one client, and knows how each must be answered. */
+/**
+ * A generator of random transactions on one client's keys, and a model that predicts their
+ * responses.
+ */
 final class TransactionModel {
   /** "Aa" and "BB" have the same hash, so the keys share a slot, and with it a group. */
   private static final List<String> ENDINGS = List.of("AaAa", "AaBB", "BBAa", "BBBB");
@@ -21,7 +24,7 @@ final class TransactionModel {
   private Map<String, Stored> records = new HashMap<>();
 
   /**
-   * A transaction, which the model has carried out already.
+   * A transaction, which the model has applied already.
    *
    * @param response its lines, as {@link #summary} gives them
    */
@@ -34,7 +37,7 @@ final class TransactionModel {
     this.random = random;
   }
 
-  /** What is compared of an answer with status 200 or 409. */
+  /** What is compared of a response with status 200 or 409. */
   static List<String> summary(HttpReply reply) {
     return reply.status() == 200
         ? reply.text().lines().map(JSON::parseObject).map(TransactionModel::summary).toList()

@@ -11,9 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Random transactions, each client on keys of its own, so that a {@link TransactionModel} knows
- * every answer. A transaction is repeated under its idempotency key until it is answered, and some
- * once more: that must change nothing, and get the same answer.
+ * The transaction workload: each client sends random transactions on its own keys, so that a {@link
+ * TransactionModel} predicts every response. A transaction is retried under its idempotency key
+ * until it gets a response, and some once more: that must change nothing, and get an equal
+ * response.
  */
 public final class TransactionWorkload implements Workload {
   private static final int IN_ONE_STEP = 20;
@@ -122,7 +123,7 @@ public final class TransactionWorkload implements Workload {
       }
     }
 
-    /** The connections stay for {@link #finish}. */
+    /** Keeps the connections open for {@link #finish}. */
     @Override
     public void close() {}
   }

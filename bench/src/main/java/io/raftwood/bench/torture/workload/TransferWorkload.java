@@ -16,11 +16,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Accounts in a sorted set, whose members are all in one group. Each transfer is one transaction:
- * if the first account has enough, it pays two others, and the client's own counter is raised. It
- * is repeated under its idempotency key until its outcome is known. Whoever reads all accounts at
- * once must always see the same sum, and in the end each counter must be the number of transfers
- * that were said to be done.
+ * The transfer workload, with accounts in one sorted set and thus one group. Each transfer is one
+ * transaction: if the first account has enough, it pays two others, and the client's own counter is
+ * incremented. It is retried under its idempotency key until its outcome is known. Every atomic
+ * read of all accounts must show the same total, and in the end each counter must equal the number
+ * of acknowledged transfers.
  */
 public final class TransferWorkload implements Workload {
   private static final int ACCOUNTS = 6;
@@ -97,7 +97,7 @@ public final class TransferWorkload implements Workload {
     return "{\"" + word + "\":\"zadd\"," + TABLE + member + "\",\"opt\":1,\"score\":" + by + "}\n";
   }
 
-  /** Transfers and looks, one after another. */
+  /** A client that transfers and reads the accounts. */
   private final class Transfers implements Client {
     private final WorkloadClient session;
     private final int number;
@@ -122,7 +122,7 @@ public final class TransferWorkload implements Workload {
       return send();
     }
 
-    /** The connections stay: a transfer can be under way. */
+    /** Keeps the connections open, since a transfer may be in flight. */
     @Override
     public void close() {}
 

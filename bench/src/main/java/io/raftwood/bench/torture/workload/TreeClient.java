@@ -31,11 +31,11 @@ final class TreeClient implements Workload.Client {
   private int written;
 
   /**
-   * Where everything is recorded.
+   * The records that all clients share.
    *
    * @param versions mod-revisions of the entries
-   * @param numbers what became of the number that is raised
-   * @param disorders answers whose keys are not in order
+   * @param numbers observations of the counter
+   * @param disorders responses whose keys are not in order
    * @param keys all keys that a single client uses
    */
   record Notes(
@@ -137,7 +137,7 @@ final class TreeClient implements Workload.Client {
       case OK -> done(action, response);
       case CONFLICT -> new OperationOutcome.Kept();
       case UNKNOWN -> new OperationOutcome.Unknown();
-      // The tree is there all the time: that it is not is explained by nothing.
+      // The tree always exists, so no state explains this response.
       case ABSENT -> OperationOutcome.written(-1);
       case FAILED -> new OperationOutcome.Failed();
     };
@@ -230,12 +230,14 @@ final class TreeClient implements Workload.Client {
     return between ? new OperationOutcome.Absent() : new OperationOutcome.Failed();
   }
 
-  /** One page over the whole tree, if it is one page. */
+  /** Reads the whole tree, if it fits in one page. */
   private boolean range(int node) {
     return everything(node, shared).isPresent();
   }
 
-  /** Reads the whole tree in one page, as a read of each of {@code keys}; the keys in it. */
+  /**
+   * Reads the whole tree in one page, as a read of each of {@code keys}; returns the tree's keys.
+   */
   Optional<List<String>> everything(int node, Collection<String> keys) {
     Map<String, HistoryRecorder.Invocation> reads = new LinkedHashMap<>();
     for (String key : keys) {
@@ -264,7 +266,7 @@ final class TreeClient implements Workload.Client {
     return Optional.of(List.copyOf(found.keySet()));
   }
 
-  /** The number as it is now. */
+  /** Reads the counter. */
   Optional<Long> readNumber(int node, String consistency) {
     long start = session.now();
     TreeResponse response =

@@ -8,15 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a call of the DT API ended. {@code CONFLICT} is code 804: what is stored is not what was
- * expected; {@code ABSENT} is 801 and 806: no such tree or node.
+ * The outcome of a DT request. {@code CONFLICT} is code 804: the stored value is not the expected
+ * one. {@code ABSENT} is 801 or 806: no such tree or node.
  *
- * @param meaning what it means
- * @param envelope the answer; empty unless there is one
- * @param detail for people
+ * @param envelope the response; empty if there is none
+ * @param detail for reports
  */
 record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String detail) {
-  /** The meaning of {@code response}, whose status says nothing of trees. */
+  /** Classifies {@code response} by its body, since DT errors do not show in the HTTP status. */
   static TreeResponse of(KvResponse response, boolean write) {
     KvResponse.Meaning unclear = write ? KvResponse.Meaning.UNKNOWN : KvResponse.Meaning.FAILED;
     if (response.meaning() != KvResponse.Meaning.OK) {
@@ -41,7 +40,7 @@ record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String deta
     }
   }
 
-  /** Whether the call did what it is for. */
+  /** Whether the request succeeded. */
   boolean ok() {
     return meaning == KvResponse.Meaning.OK;
   }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The nodes of one tree that nobody changes, read by the low-level calls from the root down, and
- * checked: levels, fill, ranges without gaps, parents, counts, the figures of {@code info}. Keys
+ * The structural check of an idle tree, whose nodes it reads from the root down by the low-level
+ * calls: levels, fill, ranges without gaps, parents, counts, and the figures of {@code info}. Keys
  * must be ASCII.
  */
 final class TreeShape {
@@ -65,7 +65,7 @@ final class TreeShape {
         : CheckResult.failed(NAME, detail + "; " + String.join("; ", wrong));
   }
 
-  /** Reads all nodes, level by level; the number of levels. */
+  /** Reads all nodes, level by level; returns the number of levels. */
   private int walk(String root) throws IOException {
     List<String> level = List.of(root);
     int levels = 0;

@@ -16,19 +16,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * One tree: {@code insert delete setcas get seek range} on a few keys that everybody uses and on
- * ever new ones, so that nodes split and merge; and a number that is raised by {@code get} and
- * {@code setcas}. Each key must be linearizable, also as {@code seek} and {@code range} show it; a
- * number's value is made by one client; in the end the nodes form a B+tree with exactly these keys.
+ * The tree workload: {@code insert delete setcas get seek range} on a few shared keys and on ever
+ * new ones, so that nodes split and merge, and a counter that is incremented by {@code get} and
+ * {@code setcas}. Each key must be linearizable, also as {@code seek} and {@code range} show it;
+ * only one client may produce each value of the counter; in the end the nodes form a B+tree with
+ * exactly these keys.
  *
- * <p>{@code seek} and {@code range} are checked key by key: that all that one answer shows was true
- * at one moment is not checked.
+ * <p>{@code seek} and {@code range} are checked key by key, not for whether a whole response is a
+ * consistent snapshot.
  */
 public final class TreeWorkload implements Workload {
-  /** The tree's name. */
   static final String TREE = "torture";
 
-  /** The key of the number that is raised. */
+  /** The key of the counter. */
   static final String NUMBER = "number";
 
   private static final int SHARED = 16;
@@ -142,7 +142,7 @@ public final class TreeWorkload implements Workload {
     return keys;
   }
 
-  /** The keys that everybody uses. */
+  /** The keys that all clients use. */
   static List<String> sharedKeys() {
     List<String> keys = new ArrayList<>();
     for (int i = 0; i < SHARED; i++) {

@@ -11,22 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a line of a node's answer to {@code /watch} says.
+ * One parsed line of a {@code /watch} response.
  *
- * @param changes in their order
- * @param synced whether all that was there has been sent
- * @param gone why the answer ends
- * @param cursor behind all of it
+ * @param synced whether the initial state has been sent completely
+ * @param gone why the response ends
+ * @param cursor the position after this line
  */
 record WatchLine(
     List<WatchedChange> changes, boolean synced, Optional<String> gone, Optional<String> cursor) {
-  /** The forms in which a node answers. */
+  /** The response formats. */
   enum Format {
     /** A line of JSON for each change. */
     LINES("application/x-ndjson", ""),
     /** Server-sent events, as browsers read them. */
     EVENTS("text/event-stream", ""),
-    /** One answer when something has changed. */
+    /** One response when something has changed. */
     LIST("application/json", "&wait=1s");
 
     private final String accept;
@@ -37,12 +36,12 @@ record WatchLine(
       this.parameters = parameters;
     }
 
-    /** The header {@code Accept} that asks for it. */
+    /** The {@code Accept} header that selects this format. */
     String accept() {
       return accept;
     }
 
-    /** What else asks for it. */
+    /** The query parameters that this format needs. */
     String parameters() {
       return parameters;
     }
@@ -51,7 +50,7 @@ record WatchLine(
   private static final String DATA = "data:";
 
   /**
-   * Reads a line; empty if it says nothing.
+   * Parses a line; empty if it has no content.
    *
    * @throws JSONException when it has another form
    */

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * A client that watches. It goes from node to node, with all forms of answers, each time behind the
- * last line that it has seen; and sometimes it does not read for a while.
+ * A watching client. It moves from node to node and through all response formats, resuming after
+ * the last line that it saw, and sometimes stops reading for a while.
  */
 final class WatchReader implements Workload.Client {
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
-  /** A node that can answer does so within a second, if nothing has changed. */
+  /** A healthy node responds within a second, even if nothing has changed. */
   private static final Duration RESPONSE = Duration.ofSeconds(5);
 
   private static final int PERCENT = 100;
@@ -28,7 +28,7 @@ final class WatchReader implements Workload.Client {
   private final Random random;
   private final String prefix;
 
-  /** Where it begins, again and again if that is {@code start}. */
+  /** The initial cursor. If it is {@code start}, the client starts over repeatedly. */
   private final String first;
 
   private final List<WatchedChange> seen = new ArrayList<>();
@@ -43,16 +43,15 @@ final class WatchReader implements Workload.Client {
   private int unread;
 
   /**
-   * A node said that it cannot go on.
+   * A node's report that it cannot resume from the cursor.
    *
-   * @param reason why
-   * @param since when the last line had come, on the clock of the run
-   * @param until when it said so
+   * @param since when the last line had arrived, on the clock of the run
+   * @param until when the report arrived
    */
   record Forgotten(String reason, long since, long until) {}
 
   /**
-   * Watches what begins with {@code prefix}.
+   * Watches the names that begin with {@code prefix}.
    *
    * @param first a cursor, {@code now} or {@code start}
    */
@@ -65,17 +64,17 @@ final class WatchReader implements Workload.Client {
     this.cursor = first;
   }
 
-  /** All changes, in their order; from the last beginning on. */
+  /** All changes since the client last started over, in order. */
   List<WatchedChange> seen() {
     return seen;
   }
 
-  /** Whether it was first told what was there. */
+  /** Whether the changes begin with the initial state. */
   boolean beginsWithState() {
     return first.equals("start");
   }
 
-  /** Whether it has been told everything that was there at its beginning. */
+  /** Whether the initial state has been received completely. */
   boolean synced() {
     return synced || !beginsWithState();
   }
@@ -85,17 +84,16 @@ final class WatchReader implements Workload.Client {
     return seen.stream().anyMatch(one -> one.what().equals(change.what()));
   }
 
-  /** When changes were gone that it had not seen. */
+  /** The gaps: times when unseen changes had been discarded. */
   List<Forgotten> forgotten() {
     return forgotten;
   }
 
-  /** How often another answer went on where one had ended. */
+  /** How often a response resumed where another had ended. */
   int resumed() {
     return resumed;
   }
 
-  /** Where it is. */
   String cursor() {
     return cursor;
   }
@@ -119,7 +117,7 @@ final class WatchReader implements Workload.Client {
     return read(PATIENCE);
   }
 
-  /** Has one node say at once where it is now. */
+  /** Reads one whole response from {@code node}, which yields the current cursor. */
   boolean ask(int node) {
     return connect(node, WatchLine.Format.LIST) && read(RESPONSE) && stream.isEmpty();
   }
@@ -153,7 +151,7 @@ final class WatchReader implements Workload.Client {
     return stream.isPresent();
   }
 
-  /** Takes the lines that are there, and waits for the first one. */
+  /** Waits for one line, and then reads all that have arrived. */
   private boolean read(Duration wait) {
     LineStream open = stream.orElseThrow();
     try {
@@ -210,7 +208,7 @@ final class WatchReader implements Workload.Client {
         stream.get().close();
       }
     } catch (IOException e) {
-      // What it had to say is known.
+      // The lines before the failure have been processed.
     } finally {
       stream = Optional.empty();
     }

@@ -17,15 +17,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The change feed. Half of the clients write records of all kinds, each its own; the others watch
- * them, from node to node. Whoever watches must see every change once, in the order in which it was
- * made, and nothing else; who asks for what is there first must end with the same records.
+ * The watch workload. Half of the clients write their own records of all kinds; the others watch
+ * them, moving between nodes. A watcher must see every change once, in order, and nothing else. One
+ * that starts with the initial state must end with the stored records.
  */
 public final class WatchWorkload implements Workload {
   private static final String PREFIX = "watch:";
   private static final int STATE_EVERY = 4;
 
-  /** After these all nodes begin anew, and remember changes only from their last snapshot on. */
+  /**
+   * After these faults all nodes restart, and retain only the changes since their last snapshot.
+   */
   private static final Set<String> FORGETTING =
       Set.of("kill-all", "kill-majority", "power-cut", "restart-unapplied");
 
@@ -111,7 +113,7 @@ public final class WatchWorkload implements Workload {
     return results;
   }
 
-  /** Compares what somebody saw with what was written. */
+  /** Compares what a watcher saw with what was written. */
   private interface Comparison {
     Optional<String> difference(OwnChanges changes, List<WatchedChange> seen);
   }
@@ -140,7 +142,7 @@ public final class WatchWorkload implements Workload {
         : CheckResult.passed(name, looked + " changes, in " + resumed + " answers");
   }
 
-  /** Whoever was told that changes are gone has a gap behind each of the writers' changes. */
+  /** A watcher that was told of discarded changes has a gap there in each writer's changes. */
   private Map<String, List<WatchedChange>> byWriter(List<WatchedChange> seen) {
     Map<String, List<WatchedChange>> all = new HashMap<>();
     written.keySet().forEach(prefix -> all.put(prefix, new ArrayList<>()));

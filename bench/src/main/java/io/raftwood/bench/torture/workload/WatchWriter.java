@@ -84,13 +84,13 @@ final class WatchWriter implements Workload.Client {
     Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
     boolean known = write(kind, names.get(at));
     if (!known) {
-      // What may still happen to its records must not come between later changes.
+      // A delayed write to the old records must not come between later changes.
       names.set(at, newName());
     }
     return known;
   }
 
-  /** Writes one more key, and says what a watcher sees when it is there. */
+  /** Writes one more key; returns the change that a watcher sees for it. */
   Optional<WatchedChange> mark() {
     String name = newName();
     return write(Kind.KEY, name)
@@ -176,10 +176,9 @@ final class WatchWriter implements Workload.Client {
     return Optional.of(prefix + "w" + written);
   }
 
-  /** What a client was told. */
   private record Response(KvResponse.Meaning meaning, long version) {}
 
-  /** Repeats a write until it is known to have happened, or that seems vain. */
+  /** Retries a write until it is acknowledged, or the attempts are used up. */
   private boolean untilKnown(String what, Supplier<Response> request) {
     for (int attempt = 0; attempt < RecordOperations.TRIES; attempt++) {
       Response response = request.get();

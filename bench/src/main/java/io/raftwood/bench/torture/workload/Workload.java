@@ -6,22 +6,22 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One kind of data under load. First {@link #prepare}, then any number of clients at once, then,
- * when all have stopped and the cluster is whole again, {@link #finish}, {@link #check}, {@link
- * #keep}.
+ * A workload: clients for one kind of data, and their checks. Call {@link #prepare}, run any number
+ * of clients concurrently, and, once they have stopped and the cluster has healed, call {@link
+ * #finish}, {@link #check} and {@link #keep}.
  */
 public interface Workload {
-  /** What people call it. */
+  /** The name on the command line and in reports. */
   String name();
 
   /**
-   * Makes what the clients need; the cluster is whole.
+   * Creates the clients' data on a healthy cluster.
    *
    * @throws IOException if that cannot be done
    */
   default void prepare(Endpoints endpoints) throws IOException {}
 
-  /** How many clients it has when it is the only workload. */
+  /** The number of clients if this is the only workload. */
   default int clientsAlone() {
     return 5;
   }
@@ -30,13 +30,13 @@ public interface Workload {
   Client client(Endpoints endpoints, int number);
 
   /**
-   * Ends what clients left half done, and looks at everything through every node.
+   * Completes what clients left half done, and reads all data through every node.
    *
-   * @throws IOException if the cluster does not answer
+   * @throws IOException if the cluster does not respond
    */
   void finish(Endpoints endpoints) throws IOException;
 
-  /** Judges; may take as long as checks are allowed to. */
+  /** Runs the checks, which may take up to their time limits. */
   List<CheckResult> check();
 
   /** Writes what was recorded into files of {@code directory}. */
@@ -45,7 +45,7 @@ public interface Workload {
   /** One client of a workload, for one thread. */
   interface Client extends AutoCloseable {
     /**
-     * Does one thing; false when it was not told what happened, so that it should wait a little.
+     * Performs one operation; false if it had no definite response, and the caller should back off.
      */
     boolean step();
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** One client: a connection to every node, and the source of its choices. Not thread-safe. */
+/** One HTTP client: a connection to every node, and its random generator. Not thread-safe. */
 final class WorkloadClient implements AutoCloseable {
   private static final byte[] NO_BODY = new byte[0];
   private static final HttpReply.Header FORM =
@@ -29,17 +29,14 @@ final class WorkloadClient implements AutoCloseable {
     endpoints.nodes().forEach(node -> nodes.add(new HustdbClient(node, endpoints.timeout())));
   }
 
-  /** The source of choices. */
   Random random() {
     return random;
   }
 
-  /** Number of nodes. */
   int size() {
     return nodes.size();
   }
 
-  /** A node to ask. */
   int anyNode() {
     return random.nextInt(nodes.size());
   }
@@ -54,7 +51,7 @@ final class WorkloadClient implements AutoCloseable {
     return read(node, "GET", target, NO_BODY);
   }
 
-  /** The same with a method and a body. */
+  /** Sends a read-only request with a method and a body. */
   KvResponse read(int node, String method, String target, byte[] body) {
     return ask(node, method, target, List.of(), body, false);
   }

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 
 /** All workloads by name. */
 public final class Workloads {
-  /** Those that a run has unless others are named, in the order in which they are listed. */
+  /** The default workloads, in the order in which they are listed. */
   public static final List<String> USUAL =
       List.of("register", "counter", "set", "sorted-set", "tree", "bank");
 
-  /** As many writes as the cluster takes, which leave no processor time for others. */
+  /** Writes at full speed, which leaves no CPU for other workloads. */
   public static final String WRITES = "writes";
 
   /** The cache, whose groups cost processor time of their own. */
@@ -23,56 +23,55 @@ public final class Workloads {
   /** Transactions, for which a cluster needs feature level 2. */
   public static final String TRANSFER = "transfer";
 
-  /** Random transactions against a model, which need the same. */
+  /** Random transactions against a model; needs feature level 2. */
   public static final String TXN = "txn";
 
   /** The cluster begins at the first feature level, which is raised under load. */
   public static final String LEVEL = "level";
 
-  /** Clients of Redis, for which a cluster needs feature level 4. */
+  /** Redis clients, for which a cluster needs feature level 4. */
   public static final String REDIS = "redis";
 
-  /** Hashes, sets and sorted sets of Redis' clients, which need the same. */
+  /** Redis hashes, sets and sorted sets; needs feature level 4. */
   public static final String OBJECTS = "objects";
 
   /** Lua scripts, which need feature level 6. */
   public static final String SCRIPTS = "scripts";
 
-  /** Lists with blocking pops, which need the same. */
+  /** Lists with blocking pops; needs feature level 6. */
   public static final String QUEUES = "queues";
 
-  /** Channels and their subscribers, which need the same. */
+  /** Channels and their subscribers; needs feature level 6. */
   public static final String PUBSUB = "pubsub";
 
-  /** A stream with a consumer group, which needs the same. */
+  /** A stream with a consumer group; needs feature level 6. */
   public static final String GROUPS = "groups";
 
-  /** The change feed, which builds of before it do not have. */
+  /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
-  /** Values of up to 32 MiB, which leave no time for others either. */
+  /** Values of up to 32 MiB, which leave no CPU for other workloads. */
   public static final String LARGE = "large";
 
   /** Counts and walks across all groups, which need feature level 6. */
   public static final String CENSUS = "census";
 
-  /** Backups of one moment, which need the same. */
+  /** Point-in-time backups; needs feature level 6. */
   public static final String BACKUP = "backup";
 
-  /** Those that a run in which groups split has unless others are named. */
+  /** The default workloads of a run in which groups split. */
   public static final List<String> USUAL_WITH_SPLITS =
       Stream.concat(USUAL.stream(), Stream.of(CENSUS, BACKUP)).toList();
 
-  /** Those whose clients speak the Redis protocol. */
+  /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
       List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS);
 
-  /** Those that cannot begin at the first feature level. */
+  /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
       Stream.concat(Stream.of(RANGE, TRANSFER, TXN, LARGE, CENSUS, BACKUP), OF_REDIS.stream())
           .toList();
 
-  /** All names. */
   public static final List<String> NAMES =
       Stream.of(
               USUAL,
@@ -82,7 +81,7 @@ public final class Workloads {
           .flatMap(List::stream)
           .toList();
 
-  /** All that can share a run. */
+  /** The workloads that can share a run. */
   public static final List<String> COMBINABLE =
       NAMES.stream().filter(name -> !name.equals(LEVEL) && !name.equals(LARGE)).toList();
 

@@ -18,8 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * As many records as the cluster takes, each written once; at the end every acknowledged one is
- * read again.
+ * The write workload: writes new records at full speed, and reads every acknowledged one at the
+ * end.
  */
 public final class WritesWorkload implements Workload {
   private static final int CLIENTS = 32;

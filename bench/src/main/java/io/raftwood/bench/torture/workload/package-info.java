@@ -1,7 +1,7 @@
 /**
- * What clients do while faults strike, and what must hold of it afterwards.
+ * The workloads: what clients do under faults, and the invariants of their histories.
  *
- * <p>Belongs here: the requests of each kind of data, what their answers mean, the checks that
- * belong to one workload. Does not belong here: faults, checks of the cluster as a whole.
+ * <p>Belongs here: the requests for each kind of data, the meaning of their responses, the checks
+ * of one workload. Does not belong here: faults, checks of the cluster as a whole.
  */
 package io.raftwood.bench.torture.workload;
