@@ -9,8 +9,8 @@ import java.util.List;
  * that an argument can hold any bytes.
  */
 final class ShellArguments {
-  private final List<String> words = new ArrayList<>();
-  private final StringBuilder word = new StringBuilder();
+  private final List<String> arguments = new ArrayList<>();
+  private final StringBuilder argument = new StringBuilder();
   private boolean begun;
   private char quote;
 
@@ -29,7 +29,7 @@ final class ShellArguments {
     for (int i = 0; i < line.length(); i++) {
       char next = line.charAt(i);
       if (next == '\\' && i + 1 < line.length()) {
-        word.append(next).append(line.charAt(++i));
+        argument.append(next).append(line.charAt(++i));
         begun = true;
       } else if (quote != 0) {
         quoted(next);
@@ -39,7 +39,7 @@ final class ShellArguments {
       } else if (Character.isWhitespace(next)) {
         end();
       } else {
-        word.append(next);
+        argument.append(next);
         begun = true;
       }
     }
@@ -47,21 +47,21 @@ final class ShellArguments {
       throw new IllegalArgumentException("a quote " + quote + " is not closed");
     }
     end();
-    return words;
+    return arguments;
   }
 
   private void quoted(char next) {
     if (next == quote) {
       quote = 0;
     } else {
-      word.append(next);
+      argument.append(next);
     }
   }
 
   private void end() {
     if (begun) {
-      words.add(word.toString());
-      word.setLength(0);
+      arguments.add(argument.toString());
+      argument.setLength(0);
       begun = false;
     }
   }

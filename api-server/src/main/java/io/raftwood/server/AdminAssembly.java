@@ -93,7 +93,7 @@ record AdminAssembly(ServerConfig config, NodeReplication node, RequestRouter ro
 
   private Supplier<List<HealthCheck>> readiness(WarmUp warmUp) {
     String self = config.node().name();
-    var warmth = new WarmUpStatus(self, warmUp::isUnderWay, node.cluster::nodes, node.board);
+    var warmth = new WarmUpStatus(self, warmUp::isInProgress, node.cluster::nodes, node.board);
     // The first map comes before the replicas start: no leader takes them for warm successors.
     node.cluster.onChange(map -> warmth.tell(node.runtime.transport()));
     node.membership.alsoTick(() -> warmth.tell(node.runtime.transport()));

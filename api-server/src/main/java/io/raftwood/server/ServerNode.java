@@ -143,7 +143,7 @@ public final class ServerNode implements AutoCloseable {
 
   /** Transfers leadership and lets requests in flight finish. Blocks. */
   void drain() {
-    if (!warmUp.isUnderWay()) {
+    if (!warmUp.isInProgress()) {
       handover.awaitWarmSuccessors();
     }
     http.drain();

@@ -41,7 +41,7 @@ final class Await {
     throw new AssertionError("not within " + limit + ": " + what + "\n" + diagnosis.get(), last);
   }
 
-  /** The same without a diagnosis. */
+  /** Waits without a diagnosis. */
   static void until(String what, Duration limit, Condition condition) {
     until(what, limit, condition, () -> "");
   }

@@ -36,23 +36,23 @@ final class CacheSteps {
     if (random.nextInt(10) < 6) {
       CacheCommand command = command();
       CacheResult result = command.dispatch(model);
-      return ModelStep.write(CacheCall.of(command), CacheAnswer.ofCommand(result));
+      return ModelStep.write(CacheCall.of(command), CacheResponse.ofCommand(result));
     }
     CacheQuery query = query();
     CacheResult result = query.dispatch(model);
-    HustdbAnswer expected = CacheAnswer.ofQuery(result);
+    HustdbResponse expected = CacheResponse.ofQuery(result);
     return result instanceof CacheResult.TimeLeft left && left.seconds() > 0
         ? new ModelStep(CacheCall.of(query), false, expected, seen -> timely(seen, left.seconds()))
         : ModelStep.read(CacheCall.of(query), expected);
   }
 
   /** {@code seen} as if no time had passed, if its seconds are what may be left of {@code all}. */
-  private HustdbAnswer timely(HustdbAnswer seen, long all) {
+  private HustdbResponse timely(HustdbResponse seen, long all) {
     long passed = 1 + (System.nanoTime() - begun) / 1_000_000_000;
     try {
       long left = Long.parseLong(seen.body());
       boolean fits = left <= all && left >= all - passed;
-      return fits ? new HustdbAnswer(seen.status(), seen.headers(), Long.toString(all)) : seen;
+      return fits ? new HustdbResponse(seen.status(), seen.headers(), Long.toString(all)) : seen;
     } catch (NumberFormatException e) {
       return seen;
     }

@@ -32,7 +32,7 @@ record ClusterSpec(
   }
 
   /**
-   * The same for tests that count on no election: a write in flight then has an outcome that nobody
+   * A spec for tests that count on no election: a write in flight then has an outcome that nobody
    * knows, which is no defect. A machine that stands still for a second must not make one.
    */
   static ClusterSpec calm() {
@@ -46,31 +46,31 @@ record ClusterSpec(
     return !"false".equals(settings.get("raft.prefer-leader"));
   }
 
-  /** The same with another number of nodes. */
+  /** This spec with another number of nodes. */
   ClusterSpec withNodes(int number) {
     return new ClusterSpec(number, dataGroups, settings, environments, optimized);
   }
 
-  /** The same with another number of data groups. */
+  /** This spec with another number of data groups. */
   ClusterSpec withDataGroups(int number) {
     return new ClusterSpec(nodes, number, settings, environments, optimized);
   }
 
-  /** The same with one more setting. */
+  /** This spec with one more setting. */
   ClusterSpec with(String name, String value) {
     Map<String, String> more = new TreeMap<>(settings);
     more.put(name, value);
     return new ClusterSpec(nodes, dataGroups, more, environments, optimized);
   }
 
-  /** The same with another environment of one node. */
+  /** This spec with another environment of one node. */
   ClusterSpec withEnvironment(int node, Map<String, String> environment) {
     Map<Integer, Map<String, String>> more = new TreeMap<>(environments);
     more.put(node, environment);
     return new ClusterSpec(nodes, dataGroups, settings, more, optimized);
   }
 
-  /** The same with servers that compile as in production. */
+  /** This spec with servers that compile as in production. */
   ClusterSpec fullyOptimized() {
     return new ClusterSpec(nodes, dataGroups, settings, environments, true);
   }

@@ -44,7 +44,7 @@ final class CommandsHere {
     return run(line, "");
   }
 
-  /** The same with {@code input} as standard input. */
+  /** Runs the command with {@code input} as standard input. */
   Ending run(String line, String input) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StringWriter err = new StringWriter();

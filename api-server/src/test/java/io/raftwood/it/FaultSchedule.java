@@ -38,7 +38,7 @@ final class FaultSchedule {
     }
   }
 
-  /** The same with a fault that the seed chooses. */
+  /** Injects a fault that the seed chooses. */
   void injectAny() throws IOException, InterruptedException {
     injectEach(Fault.values()[random.nextInt(Fault.values().length)]);
   }

@@ -26,7 +26,7 @@ record HustdbCall(String method, String target, byte[] body) {
     return query.dispatch(new OfQuery());
   }
 
-  /** The same read, of two replicas: {@code hget2} for {@code hget}. */
+  /** This read, of two replicas: {@code hget2} for {@code hget}. */
   HustdbCall comparing() {
     int query = target.indexOf('?');
     return new HustdbCall(method, target.substring(0, query) + "2" + target.substring(query), body);

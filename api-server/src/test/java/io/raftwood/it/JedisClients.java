@@ -69,7 +69,7 @@ final class JedisClients implements AutoCloseable {
     awaitRounds();
   }
 
-  /** The same when the leader is dead. */
+  /** Checks the clients when the leader is dead. */
   void assertSurvived() {
     String written = "jedis:" + rounds + ":cache";
     awaitRounds();

@@ -75,22 +75,22 @@ final class ModelClient implements AutoCloseable {
     String once = "model-" + number + "-" + steps;
     List<HttpReply.Header> headers =
         step.write() ? List.of(new HttpReply.Header("Idempotency-Key", once)) : List.of();
-    HustdbAnswer response = step.seen().apply(ask(step.call(), headers));
+    HustdbResponse response = step.seen().apply(ask(step.call(), headers));
     assertThat(response).as("%s %s", once, step.call()).isEqualTo(step.expected());
   }
 
-  private boolean isOfFormerNode(HustdbAnswer response) {
+  private boolean isOfFormerNode(HustdbResponse response) {
     return meetsFormerNodes && response.status() == 500 && response.headers().isEmpty();
   }
 
-  private HustdbAnswer ask(HustdbCall call, List<HttpReply.Header> headers) {
+  private HustdbResponse ask(HustdbCall call, List<HttpReply.Header> headers) {
     long end = System.nanoTime() + PATIENCE.toNanos();
     String last = "";
     while (System.nanoTime() - end < 0) {
       HustdbClient node = nodes.get(random.nextInt(nodes.size()));
       try {
-        HustdbAnswer response =
-            HustdbAnswer.of(node.request(call.method(), call.target(), headers, call.body()));
+        HustdbResponse response =
+            HustdbResponse.of(node.request(call.method(), call.target(), headers, call.body()));
         if (!response.isPassing() && !isOfFormerNode(response)) {
           return response;
         }

@@ -11,14 +11,14 @@ import java.util.function.UnaryOperator;
  * @param seen what of an answer is compared with it
  */
 record ModelStep(
-    HustdbCall call, boolean write, HustdbAnswer expected, UnaryOperator<HustdbAnswer> seen) {
+    HustdbCall call, boolean write, HustdbResponse expected, UnaryOperator<HustdbResponse> seen) {
   /** A read that must be answered with {@code expected} and nothing else. */
-  static ModelStep read(HustdbCall call, HustdbAnswer expected) {
+  static ModelStep read(HustdbCall call, HustdbResponse expected) {
     return new ModelStep(call, false, expected, UnaryOperator.identity());
   }
 
   /** A write that must be answered with {@code expected} and nothing else. */
-  static ModelStep write(HustdbCall call, HustdbAnswer expected) {
+  static ModelStep write(HustdbCall call, HustdbResponse expected) {
     return new ModelStep(call, true, expected, UnaryOperator.identity());
   }
 }

@@ -123,7 +123,7 @@ final class PackagedProgram {
         .orElseGet(() -> List.of("-cp", classPathOfThisJvm()));
   }
 
-  /** The same for the program in the directory {@code lib}. */
+  /** The Java options of the program in the directory {@code lib}. */
   static List<String> javaOptions(Path lib) {
     return in(lib).options();
   }

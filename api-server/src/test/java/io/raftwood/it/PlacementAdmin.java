@@ -30,7 +30,7 @@ final class PlacementAdmin {
     change(path, "");
   }
 
-  /** The same with a body. */
+  /** Sends the request with a body. */
   void change(String path, String body) {
     StringBuilder said = new StringBuilder();
     AtomicReference<HttpReply> accepted = new AtomicReference<>();

@@ -68,7 +68,7 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** The same, once {@code before} have succeeded. */
+  /** This probe, once {@code before} have succeeded. */
   Probe after(Probe... before) {
     return new Probe(request, commands, List.of(before));
   }

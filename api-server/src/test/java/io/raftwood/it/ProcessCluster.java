@@ -37,14 +37,14 @@ final class ProcessCluster implements Cluster {
     return start(spec, directory, PackagedProgram.javaOptions());
   }
 
-  /** The same with another build, as {@link #install} takes it. */
+  /** Starts a cluster of another build, as {@link #install} takes it. */
   static ProcessCluster start(ClusterSpec spec, Path directory, List<String> program)
       throws IOException {
     return start(spec, directory, program, FreePorts.take(2 * spec.nodes()));
   }
 
   /**
-   * The same with data that is below {@code directory} already.
+   * Starts a cluster with data that is below {@code directory} already.
    *
    * @param ports of HTTP and Raft for each node, as they were when the data came into being
    */

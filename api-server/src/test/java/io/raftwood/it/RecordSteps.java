@@ -60,12 +60,12 @@ final class RecordSteps {
   private ModelStep write(KvCommand command) {
     revision++;
     KvModel model = model(slot(command)).at(revision, 0);
-    HustdbAnswer expected = HustdbAnswer.expected(command, command.dispatch(model));
+    HustdbResponse expected = HustdbResponse.expected(command, command.dispatch(model));
     return ModelStep.write(HustdbCall.of(command), expected);
   }
 
   private ModelStep read(KvQuery query) {
-    HustdbAnswer expected = HustdbAnswer.expected(query.dispatch(model(slot(query))));
+    HustdbResponse expected = HustdbResponse.expected(query.dispatch(model(slot(query))));
     return ModelStep.read(HustdbCall.of(query), expected);
   }
 

@@ -25,7 +25,7 @@ final class RedisContent {
     return of(port, 0);
   }
 
-  /** The same in {@code database}. */
+  /** The content of {@code database}. */
   static Map<RedisReply, List<Object>> of(int port, int database) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       RespCodec server = new RespCodec(socket.getInputStream(), socket.getOutputStream());

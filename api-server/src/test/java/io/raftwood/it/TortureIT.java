@@ -104,7 +104,7 @@ class TortureIT {
   private static String faults() {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> !TOO_LONG.contains(kind) && !LEFT_OUT.contains(kind.means()))
-        .map(FaultKind::word)
+        .map(FaultKind::token)
         .collect(Collectors.joining(","));
   }
 
@@ -151,7 +151,7 @@ class TortureIT {
   private static String faultsOfTheseSeeds() {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> kind.compareTo(FaultKind.CLOCK_DRIFT) <= 0)
-        .map(FaultKind::word)
+        .map(FaultKind::token)
         .collect(Collectors.joining(","));
   }
 

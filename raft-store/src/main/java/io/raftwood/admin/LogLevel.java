@@ -21,7 +21,7 @@ public enum LogLevel {
   /** The level that {@code word} names, in whatever case. */
   public static Optional<LogLevel> of(String word) {
     for (LogLevel level : values()) {
-      if (level.word().equals(word.toLowerCase(Locale.ROOT))) {
+      if (level.token().equals(word.toLowerCase(Locale.ROOT))) {
         return Optional.of(level);
       }
     }
@@ -29,7 +29,7 @@ public enum LogLevel {
   }
 
   /** The word shown to operators. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -49,7 +49,7 @@ public record SlotRules(ClusterAdmin admin) {
 
   private CompletableFuture<Optional<String>> await(SlotRule rule, Deadline deadline) {
     Sharding now = sharding();
-    if (!now.ruleChange().isUnderWay()) {
+    if (!now.ruleChange().isInProgress()) {
       return CompletableFuture.completedFuture(
           now.rule() == rule ? Optional.empty() : Optional.of(now.ruleChange().obstacle()));
     }

@@ -23,7 +23,7 @@ public enum MemberState {
   }
 
   /** The word shown to operators. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT);
   }
 

@@ -32,7 +32,7 @@ public record RuleChange(long version, Stage stage, int slotEpoch, String obstac
     FENCED
   }
 
-  public boolean isUnderWay() {
+  public boolean isInProgress() {
     return stage != Stage.IDLE;
   }
 

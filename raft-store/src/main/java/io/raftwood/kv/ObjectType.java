@@ -33,7 +33,7 @@ public enum ObjectType {
   }
 
   /** The type's name in Redis commands. */
-  public String word() {
+  public String token() {
     return word;
   }
 

@@ -24,7 +24,7 @@ public enum DiskSpace {
   }
 
   /** The name shown to operators. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -40,6 +40,6 @@ public interface PeerChanges {
     record Refused(String reason) implements Outcome {}
 
     /** The change was accepted and continues in the background. */
-    record UnderWay(String reason) implements Outcome {}
+    record InProgress(String reason) implements Outcome {}
   }
 }

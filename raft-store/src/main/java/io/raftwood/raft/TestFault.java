@@ -88,7 +88,7 @@ public enum TestFault {
 
   /** The names of all defects that this process has; empty = none, as it should be. */
   public static String activeNames() {
-    return present.stream().map(TestFault::word).collect(Collectors.joining(","));
+    return present.stream().map(TestFault::token).collect(Collectors.joining(","));
   }
 
   /**
@@ -109,12 +109,12 @@ public enum TestFault {
 
   private static TestFault named(String name) {
     return Arrays.stream(values())
-        .filter(fault -> fault.word().equals(name))
+        .filter(fault -> fault.token().equals(name))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(PROPERTY + ": unknown: " + name));
   }
 
-  private String word() {
+  private String token() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -28,25 +28,25 @@ public final class Recovery {
    * @throws RecoveryRefusedException when a survivor could not do its part
    */
   public void run() {
-    survivors.forEach(survivor -> carryOut(survivor, RecoveryStep.ADOPT));
+    survivors.forEach(survivor -> execute(survivor, RecoveryStep.ADOPT));
     List<RecoveryPlan.Choice> inOrder = new ArrayList<>();
     plan.choice(ClusterMap.META_GROUP).ifPresent(inOrder::add);
     plan.groups().stream()
         .filter(choice -> !choice.group().equals(ClusterMap.META_GROUP))
         .forEach(inOrder::add);
-    inOrder.forEach(choice -> carryOut(choice.node(), RecoveryStep.lead(choice.group())));
+    inOrder.forEach(choice -> execute(choice.node(), RecoveryStep.lead(choice.group())));
     plan.discarded()
-        .forEach(replica -> carryOut(replica.node(), RecoveryStep.discard(replica.group())));
-    survivors.forEach(survivor -> carryOut(survivor, RecoveryStep.FINISH));
+        .forEach(replica -> execute(replica.node(), RecoveryStep.discard(replica.group())));
+    survivors.forEach(survivor -> execute(survivor, RecoveryStep.FINISH));
   }
 
-  private void carryOut(Survivor survivor, RecoveryStep step) {
-    account.accept(survivor.facts().node() + ": " + survivor.carryOut(step, plan));
+  private void execute(Survivor survivor, RecoveryStep step) {
+    account.accept(survivor.facts().node() + ": " + survivor.execute(step, plan));
   }
 
-  private void carryOut(String node, RecoveryStep step) {
+  private void execute(String node, RecoveryStep step) {
     survivors.stream()
         .filter(survivor -> survivor.facts().node().equals(node))
-        .forEach(survivor -> carryOut(survivor, step));
+        .forEach(survivor -> execute(survivor, step));
   }
 }

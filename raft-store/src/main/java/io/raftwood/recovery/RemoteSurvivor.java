@@ -30,7 +30,7 @@ public final class RemoteSurvivor implements Survivor {
   }
 
   @Override
-  public String carryOut(RecoveryStep step, RecoveryPlan plan) {
+  public String execute(RecoveryStep step, RecoveryPlan plan) {
     Bytes message = RecoveryMessages.encode(step, plan);
     try {
       // A step replays a log and takes a snapshot, which takes as long as the group is large.

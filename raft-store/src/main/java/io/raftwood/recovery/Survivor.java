@@ -11,5 +11,5 @@ public interface Survivor {
    * @return a line for the account
    * @throws RecoveryRefusedException when it could not
    */
-  String carryOut(RecoveryStep step, RecoveryPlan plan);
+  String execute(RecoveryStep step, RecoveryPlan plan);
 }

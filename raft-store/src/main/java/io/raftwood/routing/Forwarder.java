@@ -38,7 +38,7 @@ import java.util.function.Predicate;
  */
 final class Forwarder {
   /** Per lane; matches the proposal queue's limit on entries in flight. */
-  private static final int MESSAGES_UNDER_WAY = 2;
+  private static final int MESSAGES_IN_FLIGHT = 2;
 
   /** A node that is silent this long may be down, so requests stop queueing for its reply. */
   private static final long SILENCE_NANOS = 20_000_000;
@@ -136,7 +136,7 @@ final class Forwarder {
     private final Destination destination;
     private final Queue<Asked> waiting = new ArrayDeque<>();
     private final BatchDelay delay = BatchDelay.ofReturning(nanoTime, alarm);
-    private int underWay;
+    private int inFlight;
     private long lastSentNanos;
 
     Lane(Destination destination) {
@@ -155,7 +155,7 @@ final class Forwarder {
     private void replied(long sentNanos, int requests) {
       List<Asked> next;
       synchronized (this) {
-        underWay--;
+        inFlight--;
         delay.replied(sentNanos, requests, waiting.size());
         next = next();
       }
@@ -172,9 +172,9 @@ final class Forwarder {
 
     private List<Asked> next() {
       long now = nanoTime.getAsLong();
-      int most = delay.returning() ? 1 : MESSAGES_UNDER_WAY;
+      int most = delay.returning() ? 1 : MESSAGES_IN_FLIGHT;
       if (waiting.isEmpty()
-          || (underWay >= most && now - lastSentNanos < SILENCE_NANOS)
+          || (inFlight >= most && now - lastSentNanos < SILENCE_NANOS)
           || !delay.complete(waiting.size(), this::sendDelayed)) {
         return List.of();
       }
@@ -186,7 +186,7 @@ final class Forwarder {
         bytes += waiting.element().bytes();
         next.add(waiting.remove());
       }
-      underWay++;
+      inFlight++;
       lastSentNanos = now;
       return next;
     }

@@ -27,7 +27,7 @@ final class LargeCommands {
 
   private final ScheduledExecutorService timer;
   private final Queue<Waiting<?>> waiting = new ArrayDeque<>();
-  private long bytesUnderWay;
+  private long bytesInFlight;
   private double nanosPerByte;
 
   /** {@code timer} times out queued commands. */
@@ -54,14 +54,14 @@ final class LargeCommands {
         command.patience = timer.schedule(() -> giveUp(command), half, TimeUnit.NANOSECONDS);
         return command.result;
       }
-      bytesUnderWay += bytes;
+      bytesInFlight += bytes;
     }
     command.start();
     return command.result;
   }
 
   private boolean hasCapacity(int bytes) {
-    return bytesUnderWay == 0 || bytesUnderWay + bytes <= BYTES_MAX;
+    return bytesInFlight == 0 || bytesInFlight + bytes <= BYTES_MAX;
   }
 
   private void giveUp(Waiting<?> command) {
@@ -76,7 +76,7 @@ final class LargeCommands {
 
   private void over(int bytes, long nanos) {
     synchronized (this) {
-      bytesUnderWay -= bytes;
+      bytesInFlight -= bytes;
       nanosPerByte = (double) nanos / bytes;
     }
     startNext();
@@ -95,7 +95,7 @@ final class LargeCommands {
         // Require twice the last command's time: an unknown outcome is worse than a refusal.
         inTime = next.deadline.remainingNanos() > 2 * nanosPerByte * next.bytes;
         if (inTime) {
-          bytesUnderWay += next.bytes;
+          bytesInFlight += next.bytes;
         }
       }
       next.patience.cancel(false);

@@ -16,8 +16,8 @@ sealed interface ChangeReply {
   int PAGE = 1;
   int TOO_OLD = 2;
   int NOT_HERE = 3;
-  int REPLIED = 4;
-  int REPLIED_IN_EPOCH = 5;
+  int SERVED = 4;
+  int SERVED_IN_EPOCH = 5;
 
   Bytes encode();
 
@@ -56,11 +56,11 @@ sealed interface ChangeReply {
   }
 
   /** A query's result, with the position and slot epoch of its snapshot. */
-  record Answered(ChangePosition place, int slotEpoch, Bytes result) implements ChangeReply {
+  record Served(ChangePosition place, int slotEpoch, Bytes result) implements ChangeReply {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter(18 + result.length()).u8(FORMAT);
-      ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? REPLIED : REPLIED_IN_EPOCH), place);
+      ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? SERVED : SERVED_IN_EPOCH), place);
       if (slotEpoch != 0) {
         out.u32(slotEpoch);
       }
@@ -77,7 +77,7 @@ sealed interface ChangeReply {
     ByteReader in = new ByteReader(bytes);
     int format = in.u8();
     int tag = in.u8();
-    if (format != FORMAT || tag < PAGE || tag > REPLIED_IN_EPOCH) {
+    if (format != FORMAT || tag < PAGE || tag > SERVED_IN_EPOCH) {
       throw new MalformedBytesException(
           "an answer about changes of format " + format + ", tag " + tag);
     }
@@ -93,7 +93,7 @@ sealed interface ChangeReply {
         in.expectEnd();
         return new NotHere();
       default:
-        return new Answered(ChangeRequest.readPlace(in), tag == REPLIED ? 0 : in.u32(), in.rest());
+        return new Served(ChangeRequest.readPlace(in), tag == SERVED ? 0 : in.u32(), in.rest());
     }
   }
 }

@@ -74,7 +74,7 @@ public final class ChangeService implements PeerService {
 
   private static Bytes reply(ChangeSource replica, ChangeRequest.Ask ask) {
     ChangeSource.Moment found = replica.queryMoment(ask.query());
-    return new ChangeReply.Answered(
+    return new ChangeReply.Served(
             ChangePosition.behind(found.revision()), found.slotEpoch(), found.result())
         .encode();
   }

@@ -239,8 +239,8 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     Optional<ChangeSource> replica = replica(group);
     if (replica.isEmpty()) {
       return others
-          .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
-          .thenApply(reply -> (ChangeReply.Answered) reply)
+          .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Served)
+          .thenApply(reply -> (ChangeReply.Served) reply)
           .thenApply(replied -> new Placed(replied.result(), replied.place(), replied.slotEpoch()));
     }
     try {

@@ -29,7 +29,7 @@ final class Refill {
     private final ChangeRing ring;
     private final int restarts;
     private int left = ATTEMPTS;
-    private boolean underWay;
+    private boolean inFlight;
 
     Attempt(ChangeRing ring) {
       this.ring = ring;
@@ -41,13 +41,13 @@ final class Refill {
     }
 
     synchronized boolean begins() {
-      boolean begins = left > 0 && !underWay;
-      underWay |= begins;
+      boolean begins = left > 0 && !inFlight;
+      inFlight |= begins;
       return begins;
     }
 
     synchronized void ended(boolean settled) {
-      underWay = false;
+      inFlight = false;
       left = settled ? 0 : left - 1;
     }
   }

@@ -235,7 +235,7 @@ class RecoveryPlannerTest {
         plan(withChild(facts(3, formedLogs()), SlotRule.HASH_TAGS, 3)).sharding().orElseThrow();
 
     assertThat(sharding.rule()).isEqualTo(SlotRule.HASH_TAGS);
-    assertThat(sharding.ruleChange().isUnderWay()).isFalse();
+    assertThat(sharding.ruleChange().isInProgress()).isFalse();
     assertThat(sharding.slotEpochOf("data-1"))
         .isEqualTo(sharding.slotEpochOf("data-2"))
         .isGreaterThan(3);
@@ -275,7 +275,7 @@ class RecoveryPlannerTest {
       }
 
       @Override
-      public String carryOut(RecoveryStep step, RecoveryPlan plan) {
+      public String execute(RecoveryStep step, RecoveryPlan plan) {
         return step.kind() + " " + step.group();
       }
     };

@@ -52,8 +52,8 @@ class ChangeMessagesTest {
             new ChangeReply.Page(PLACE, true, EncodedChanges.NONE),
             new ChangeReply.TooOld(PLACE),
             new ChangeReply.NotHere(),
-            new ChangeReply.Answered(PLACE, 3, Bytes.utf8("result")),
-            new ChangeReply.Answered(PLACE, 0, Bytes.utf8("result")));
+            new ChangeReply.Served(PLACE, 3, Bytes.utf8("result")),
+            new ChangeReply.Served(PLACE, 0, Bytes.utf8("result")));
     TotalDecoder decoder = new TotalDecoder(ChangeReply::decode, MalformedBytesException.class);
     for (ChangeReply reply : replies) {
       assertThat(ChangeReply.decode(reply.encode())).isEqualTo(reply);

@@ -93,7 +93,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
       pending.clear();
     }
 
-    /** The same as one transaction, at a feature level. */
+    /** Puts the keys as one transaction, at a feature level. */
     void transact(int level, String... keys) {
       report(keys);
       pending.join(0, level);

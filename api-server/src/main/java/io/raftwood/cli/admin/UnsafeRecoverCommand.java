@@ -114,18 +114,18 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
     return recovery.assist(this::say);
   }
 
-  private void confirm(String words) {
+  private void confirm(String text) {
     if (confirmed.isPresent()) {
-      require(confirmed.get().equals(words), "--confirm: expected '" + words + "'");
+      require(confirmed.get().equals(text), "--confirm: expected '" + text + "'");
       return;
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.print("Type '" + words + "' to continue: ");
+    out.print("Type '" + text + "' to continue: ");
     out.flush();
     try {
       BufferedReader in =
           new BufferedReader(new InputStreamReader(context.streams().in(), StandardCharsets.UTF_8));
-      require(words.equals(in.readLine()), "not confirmed");
+      require(text.equals(in.readLine()), "not confirmed");
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: nothing was changed");
     }

@@ -115,7 +115,7 @@ final class ApiClient {
     private final long end;
     private final Map<String, String> reasons = new LinkedHashMap<>();
     private ApiResponse reply;
-    private boolean somebodyThere;
+    private boolean reachable;
     private boolean mayBeDone;
     private boolean responseLost;
 
@@ -126,7 +126,7 @@ final class ApiClient {
 
     /** Tries each endpoint that has no attempt in flight, until a response is definite. */
     boolean settledInRound(List<String> endpoints) {
-      somebodyThere = false;
+      reachable = false;
       for (String endpoint : endpoints) {
         if (!questions.awaits(endpoint) && maySend()) {
           ask(endpoint);
@@ -176,7 +176,7 @@ final class ApiClient {
         return false;
       }
       reply = next.response().get();
-      somebodyThere = true;
+      reachable = true;
       mayBeDone |= reply.error().equals(UNKNOWN);
       reasons.put(reply.endpoint(), reply.error());
       return !PASSING.contains(reply.error()) && !(mayBeDone() && isDiskFull());
@@ -185,7 +185,7 @@ final class ApiClient {
     private void failed(String endpoint, IOException failure) {
       reasons.put(endpoint, HttpExchange.reason(failure));
       if (!(failure instanceof NotSentException)) {
-        somebodyThere = true;
+        reachable = true;
         responseLost = true;
         mayBeDone |= request.idempotencyKey().isPresent();
       }
@@ -197,9 +197,7 @@ final class ApiClient {
 
     /** False if every connection was refused: an immediate retry would be refused too. */
     boolean worthAnotherRound() {
-      return questions.awaitsSomebody()
-          ? !left().isZero()
-          : (somebodyThere || mayBeDone) && maySend();
+      return questions.awaitsSomebody() ? !left().isZero() : (reachable || mayBeDone) && maySend();
     }
 
     ApiResponse reply() {
@@ -224,8 +222,7 @@ final class ApiClient {
               .collect(Collectors.joining());
       return mayBeDone()
           ? UnavailableMessage.unknown(request, all)
-          : UnavailableMessage.unavailable(
-              request, all, somebodyThere || questions.awaitsSomebody());
+          : UnavailableMessage.unavailable(request, all, reachable || questions.awaitsSomebody());
     }
   }
 }

@@ -34,7 +34,7 @@ public final class ResponseStream {
   /** The failures since the last line, by endpoint. */
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
-  private boolean somebodyThere;
+  private boolean reachable;
   private boolean ended;
   private long lostAt;
 
@@ -103,7 +103,7 @@ public final class ResponseStream {
                 ended = !lines.take(line);
                 return !ended;
               });
-      somebodyThere = true;
+      reachable = true;
       if (refusal.isEmpty()) {
         return "the node closed the stream";
       }
@@ -115,15 +115,15 @@ public final class ResponseStream {
       }
       return reply.error();
     } catch (IOException e) {
-      somebodyThere |= !(e instanceof NotSentException);
+      reachable |= !(e instanceof NotSentException);
       return HttpExchange.reason(e);
     }
   }
 
   /** Pauses before a retry; fails after the timeout, or at once if no node was ever reached. */
   private void awaitNextRound(ApiRequest request) {
-    if (!somebodyThere || System.nanoTime() - lostAt > limit.toNanos()) {
-      throw UnavailableMessage.unavailable(request, text(), somebodyThere);
+    if (!reachable || System.nanoTime() - lostAt > limit.toNanos()) {
+      throw UnavailableMessage.unavailable(request, text(), reachable);
     }
     LockSupport.parkNanos(PAUSE.toNanos());
   }

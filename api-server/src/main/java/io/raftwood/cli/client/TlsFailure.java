@@ -42,11 +42,11 @@ public final class TlsFailure {
       return unsent("the node speaks plain HTTP; use http://" + NodeUrl.bare(endpoint), failure);
     }
     return failure instanceof SSLHandshakeException
-        ? unsent(words(encryption, failure, message), failure)
+        ? unsent(description(encryption, failure, message), failure)
         : failure;
   }
 
-  private static String words(Encryption encryption, IOException failure, String message) {
+  private static String description(Encryption encryption, IOException failure, String message) {
     // Newer JDKs put the alert's name in front.
     int refused = message.indexOf(REFUSED);
     if (refused >= 0) {
@@ -73,8 +73,8 @@ public final class TlsFailure {
         : message;
   }
 
-  private static ConnectException unsent(String words, IOException cause) {
-    ConnectException unsent = new ConnectException(words);
+  private static ConnectException unsent(String description, IOException cause) {
+    ConnectException unsent = new ConnectException(description);
     unsent.initCause(cause);
     return unsent;
   }

@@ -10,11 +10,10 @@ final class UnavailableMessage {
   private UnavailableMessage() {}
 
   /** No node executed the request. */
-  static CommandFailedException unavailable(
-      ApiRequest request, String reasons, boolean somebodyThere) {
+  static CommandFailedException unavailable(ApiRequest request, String reasons, boolean reachable) {
     String done = request.idempotencyKey().isPresent() ? ", nothing was changed" : "";
     String next =
-        somebodyThere
+        reachable
             ? CHECK + "; retry when there is a leader"
             : "start a cluster with 'raftwood dev --detach', or give other nodes with"
                 + " --endpoints";

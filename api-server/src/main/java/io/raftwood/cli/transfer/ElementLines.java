@@ -24,7 +24,7 @@ final class ElementLines {
     if (item.type() == ObjectType.STREAM) {
       return StreamLines.of(database, item);
     }
-    JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().word());
+    JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().token());
     line.put("key", item.object());
     if (item.type() == ObjectType.LIST) {
       line.put("index", ListIndex.index(item.element()));

@@ -235,12 +235,12 @@ final class RedisImport {
       position.written(List.of(piece.get()));
     } else {
       target.remove(position.database(), List.of(key.name()));
-      position.underWay(List.of());
+      position.inFlight(List.of());
     }
   }
 
   private void begin(List<RedisKey> keys) {
-    position.underWay(keys);
+    position.inFlight(keys);
     if (overwrite) {
       // A string replaces the existing key, but elements would be merged into it.
       target.remove(

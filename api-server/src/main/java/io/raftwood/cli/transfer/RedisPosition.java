@@ -181,7 +181,7 @@ final class RedisPosition {
   }
 
   /** Notes on disk that exactly {@code keys} are in flight. */
-  void underWay(List<RedisKey> keys) {
+  void inFlight(List<RedisKey> keys) {
     put(STRINGS, keys.stream().filter(key -> key.type().isEmpty()).map(RedisKey::name));
     put(OBJECTS, keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name));
     save();
@@ -199,7 +199,7 @@ final class RedisPosition {
       // Keeps the earliest and the latest witnesses.
       witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
     }
-    underWay(List.of());
+    inFlight(List.of());
   }
 
   private static long end(Piece piece) {

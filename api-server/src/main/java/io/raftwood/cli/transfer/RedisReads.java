@@ -333,12 +333,12 @@ final class RedisReads {
     return Optional.of(new Piece(key, expiryMillis, next, values));
   }
 
-  private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> arguments) {
-    if (arguments.stream().anyMatch(argument -> isRefused(key.name(), argument))) {
+  private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> elements) {
+    if (elements.stream().anyMatch(type -> isRefused(key.name(), type))) {
       return Optional.empty();
     }
     Map<Bytes, Bytes> values = new LinkedHashMap<>();
-    for (Iterator<RedisReply> rest = arguments.iterator(); rest.hasNext(); ) {
+    for (Iterator<RedisReply> rest = elements.iterator(); rest.hasNext(); ) {
       Bytes element = source.bytes(rest.next());
       if (element.length() > KvLimits.ELEMENT_BYTES_MAX) {
         position.leftOut(key.name(), LONG_VALUE);

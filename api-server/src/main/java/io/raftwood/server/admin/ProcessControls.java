@@ -71,9 +71,9 @@ public final class ProcessControls implements NodeControls {
 
   @Override
   public boolean changeLogLevel(String logger, Optional<LogLevel> level) {
-    boolean changed = levels.set(logger, level.map(LogLevel::word));
+    boolean changed = levels.set(logger, level.map(LogLevel::token));
     if (changed) {
-      String word = level.map(LogLevel::word).orElse("what the configuration says");
+      String word = level.map(LogLevel::token).orElse("what the configuration says");
       LOG.warn("log level of {} is now {}, as requested by an operator", logger, word);
     }
     return changed;

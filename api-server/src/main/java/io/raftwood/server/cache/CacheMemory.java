@@ -94,10 +94,10 @@ final class CacheMemory implements AutoCloseable {
       Files.createDirectories(root);
       long needed = neededBytes(config);
       // Avoids FileStore, which Java does not find in a chroot: that has no mount point.
-      long freeBytes = root.toFile().getTotalSpace();
-      return freeBytes >= needed
+      long totalBytes = root.toFile().getTotalSpace();
+      return totalBytes >= needed
           ? Optional.empty()
-          : Optional.of("it has " + freeBytes / MIB + " MiB, and " + needed / MIB + " are needed");
+          : Optional.of("it has " + totalBytes / MIB + " MiB, and " + needed / MIB + " are needed");
     } catch (IOException e) {
       return Optional.of(e.toString());
     }

@@ -19,9 +19,9 @@ import java.util.function.Supplier;
  */
 public final class LongReads {
   private static final int THREADS = 2;
-  private static final int UNDER_WAY_MAX = 64;
+  private static final int IN_FLIGHT_MAX = 64;
 
-  private final AtomicInteger underWay = new AtomicInteger();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private final ThreadPoolExecutor threads;
 
   /** Starts no thread yet; idle threads end. */
@@ -35,18 +35,18 @@ public final class LongReads {
   }
 
   /** Requests in flight. */
-  public int underWay() {
-    return underWay.get();
+  public int inFlight() {
+    return inFlight.get();
   }
 
   /** Starts {@code read} on the pool; fails as overloaded if too many are in flight. */
   public <T> CompletableFuture<T> start(Deadline deadline, Supplier<CompletableFuture<T>> read) {
-    if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
-      underWay.decrementAndGet();
+    if (inFlight.incrementAndGet() > IN_FLIGHT_MAX) {
+      inFlight.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException(UNDER_WAY_MAX + " long reads are in progress"));
+          new OverloadedException(IN_FLIGHT_MAX + " long reads are in progress"));
     }
-    return queue(deadline, read).whenComplete((reply, failure) -> underWay.decrementAndGet());
+    return queue(deadline, read).whenComplete((reply, failure) -> inFlight.decrementAndGet());
   }
 
   /** Like {@link #start}, but without the limit: for short reads whose number the caller bounds. */

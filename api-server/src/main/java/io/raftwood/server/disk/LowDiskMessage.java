@@ -25,7 +25,7 @@ public record LowDiskMessage(DiskThresholds thresholds) {
         : String.format(
             Locale.ROOT,
             "%s: %s of disk.quota (%s) used; the file system has %s free",
-            space.word(),
+            space.token(),
             shown(disk.usedBytes()),
             shown(thresholds.quotaBytes()),
             shown(disk.freeBytes()));
@@ -41,7 +41,7 @@ public record LowDiskMessage(DiskThresholds thresholds) {
         : String.format(
             Locale.ROOT,
             "%s: it has reached a threshold of its disk.quota%s; the file system has %s free",
-            space.word(),
+            space.token(),
             thresholds.quotaBytes() == 0 ? "" : " (here " + shown(thresholds.quotaBytes()) + ")",
             shown(disk.freeBytes()));
   }
@@ -50,7 +50,7 @@ public record LowDiskMessage(DiskThresholds thresholds) {
     return String.format(
         Locale.ROOT,
         "%s: %s of %s free; the threshold is %s (%s)",
-        space.word(),
+        space.token(),
         shown(disk.freeBytes()),
         shown(disk.totalBytes()),
         shown(thresholds.freeThreshold(space, disk.totalBytes())),

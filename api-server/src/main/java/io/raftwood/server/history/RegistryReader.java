@@ -32,7 +32,7 @@ final class RegistryReader {
           "whoami");
 
   /** Outcomes that an application expects. */
-  private static final Set<String> REPLIED =
+  private static final Set<String> EXPECTED =
       Set.of("ok", "not-found", "version-conflict", "compare-failed", "no-expiry", "empty-range");
 
   /** Outcomes that count as failures of the cluster, not of the client. */
@@ -71,7 +71,7 @@ final class RegistryReader {
       String outcome = point.getLabels().get("outcome");
       if (FAILED.contains(outcome)) {
         failed += count;
-      } else if (!REPLIED.contains(outcome)) {
+      } else if (!EXPECTED.contains(outcome)) {
         rejected += count;
       }
       return count;

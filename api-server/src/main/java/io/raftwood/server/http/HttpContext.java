@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param budget memory for request bodies
  * @param responses memory for large responses that clients have not read yet
  * @param access authorizes requests
- * @param pages rejects cross-site requests
+ * @param crossSite rejects cross-site requests
  * @param draining once set, every response closes its connection
  */
 record HttpContext(
@@ -35,7 +35,7 @@ record HttpContext(
     ByteBudget responses,
     HttpMetrics metrics,
     AccessControl access,
-    CrossSiteGuard pages,
+    CrossSiteGuard crossSite,
     SlowLog slow,
     AtomicBoolean draining) {
   /** The response to {@code TRACE} and {@code CONNECT}; it lists the allowed methods. */

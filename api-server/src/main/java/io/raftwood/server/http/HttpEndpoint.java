@@ -227,7 +227,7 @@ public final class HttpEndpoint {
     HttpMetrics metrics = context.metrics();
     metrics.gauge("raftwood_http_inflight", "Requests in flight.", this::requestsInFlight);
     metrics.gauge(
-        "raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::underWay);
+        "raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::inFlight);
     metrics.gauge(
         "raftwood_http_passwords_waiting", "Password checks in the queue.", passwords::waiting);
     metrics.gauge("raftwood_http_connections", "Open connections.", gate::open);

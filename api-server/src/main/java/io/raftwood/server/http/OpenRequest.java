@@ -117,7 +117,7 @@ final class OpenRequest
     Optional<Reply> foreign =
         route.family() == OutcomeGroup.CONSOLE
             ? Optional.empty()
-            : context.pages().refusal(exchange);
+            : context.crossSite().refusal(exchange);
     if (foreign.isPresent()) {
       judged(foreign.get());
       return;

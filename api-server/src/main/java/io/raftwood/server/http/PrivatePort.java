@@ -58,7 +58,7 @@ public final class PrivatePort {
                 new ByteBudget(bytesMax),
                 new HttpMetrics(new PrometheusRegistry()),
                 clients.access().open(),
-                clients.pages(),
+                clients.crossSite(),
                 new SlowLog(NEVER_SLOW, System::nanoTime),
                 new AtomicBoolean()));
   }

@@ -185,8 +185,8 @@ public final class Responder {
 
   /** The page that the original's HTTP server shows, with lines ended by CRLF. */
   private Bytes page(OutcomeRow row) {
-    String words = row.status() == UNAUTHORIZED ? "Authorization Required" : row.reason();
-    String title = row.status() + " " + words;
+    String text = row.status() == UNAUTHORIZED ? "Authorization Required" : row.reason();
+    String title = row.status() + " " + text;
     return Bytes.utf8(
         "<html>\r\n<head><title>"
             + title

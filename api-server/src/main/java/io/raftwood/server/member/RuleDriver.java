@@ -83,7 +83,7 @@ public final class RuleDriver {
 
   private synchronized void expect() {
     RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
-    decided |= change.version() > 0 && !change.isUnderWay();
+    decided |= change.version() > 0 && !change.isInProgress();
     // After a crash the map can be older than the rule, and would separate tagged keys.
     boolean replaying = levels.level() < Ownership.LEVEL && levels.likelyLevel() >= Ownership.LEVEL;
     cluster.expectRule(!decided && (replaying || wantsTags()));
@@ -106,7 +106,7 @@ public final class RuleDriver {
           .filter(replica -> replica.leads() && replica.ownership().epoch() < change.slotEpoch())
           .ifPresent(replica -> adopt(replica, group, map.sharding()));
     }
-    if (change.isUnderWay() && replicas.leadsMeta()) {
+    if (change.isInProgress() && replicas.leadsMeta()) {
       once(
           "check " + change.version(),
           () ->

@@ -143,7 +143,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   }
 
   @Override
-  public String carryOut(RecoveryStep step, RecoveryPlan plan) {
+  public String execute(RecoveryStep step, RecoveryPlan plan) {
     return switch (step.kind()) {
       case ADOPT -> adopt(plan);
       case LEAD -> lead(step.group(), plan);

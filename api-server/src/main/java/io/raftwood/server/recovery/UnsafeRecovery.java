@@ -234,7 +234,7 @@ public final class UnsafeRecovery implements AutoCloseable {
 
   private Bytes step(Bytes message, Consumer<String> done, CompletableFuture<Void> finished) {
     RecoveryMessages.Order order = RecoveryMessages.decodeStep(message);
-    String line = node.carryOut(order.step(), order.plan());
+    String line = node.execute(order.step(), order.plan());
     note(line);
     done.accept(line);
     if (order.step().equals(RecoveryStep.FINISH)) {

@@ -57,7 +57,7 @@ public final class WarmUp implements AutoCloseable {
   }
 
   /** Whether the warm-up is in progress, so that clients should prefer other nodes. */
-  public boolean isUnderWay() {
+  public boolean isInProgress() {
     return !limit.isZero() && !enough;
   }
 
@@ -72,7 +72,7 @@ public final class WarmUp implements AutoCloseable {
     // A node that was killed may have left scratch data.
     deleteScratchData();
     try {
-      if (isUnderWay()) {
+      if (isInProgress()) {
         exercise(ports);
       }
     } catch (IOException | InterruptedException | RuntimeException e) {

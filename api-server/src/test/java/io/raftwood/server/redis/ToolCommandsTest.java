@@ -158,7 +158,7 @@ class ToolCommandsTest {
     ConnectionMemory memory = new ConnectionMemory(context.shared(), user);
     Session session =
         new Session(0, address, LocalEndpoint.plain(address), user, memory, Runnable::run);
-    session.call("me");
+    session.rename("me");
     List<Bytes> arguments = Stream.of(request.split(" ")).map(Bytes::utf8).toList();
     long arrival = System.nanoTime() - TimeUnit.MINUTES.toNanos(minutes);
     Request read = new Request(arguments, Optional.empty(), 0, 0);

@@ -229,7 +229,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Override
     public ComparedWorkload convert(String text) {
       return Stream.of(ComparedWorkload.values())
-          .filter(workload -> workload.word().equals(text))
+          .filter(workload -> workload.token().equals(text))
           .findFirst()
           .orElseThrow(
               () ->

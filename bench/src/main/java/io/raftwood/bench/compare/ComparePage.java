@@ -48,7 +48,7 @@ final class ComparePage {
                     Collectors.mapping(this::median, Collectors.toList())));
     List<String> head = new ArrayList<>(List.of("server", "connections"));
     head.addAll(LoadPage.COLUMNS);
-    page.heading(workload.word()).table(head, cells(workload).map(this::row).toList());
+    page.heading(workload.token()).table(head, cells(workload).map(this::row).toList());
     if (byServer.values().stream().anyMatch(reports -> reports.size() > 1)) {
       page.chart(
           new Chart(

@@ -45,7 +45,7 @@ record CompareReport(
     return String.format(
         Locale.ROOT,
         "%-17s %-15s %5d %18s %26s %9.0f %9.0f %7d",
-        cell.workload().word(),
+        cell.workload().token(),
         cell.peer(),
         cell.connections(),
         Spread.of(rounds, LoadReport::perSecond).text(0),
@@ -66,7 +66,7 @@ record CompareReport(
         (cell, rounds) ->
             cells.add(
                 new JsonObject()
-                    .put("workload", cell.workload().word())
+                    .put("workload", cell.workload().token())
                     .put("server", cell.peer())
                     .put("connections", cell.connections())
                     .put("rounds", rounds.stream().map(LoadReport::json).toList())));

@@ -118,7 +118,7 @@ final class CompareRun {
         Cell cell = new Cell(workload, peer.name(), connections);
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
-        String what = workload.word() + " of " + peer.name() + ", round " + round + ": ";
+        String what = workload.token() + " of " + peer.name() + ", round " + round + ": ";
         if (first && workload.redisLoad().isPresent()) {
           preload(peer, workload.redisLoad().get(), what);
         }

@@ -82,7 +82,7 @@ record CpuRatios(Map<CompareRun.Cell, List<Double>> micros) {
     List<Integer> rounds = IntStream.range(0, micros.get(cell).size()).boxed().toList();
     return "%s, %d connections: %s%s takes %s times the CPU of %s"
         .formatted(
-            cell.workload().word(),
+            cell.workload().token(),
             cell.connections(),
             part,
             cell.peer(),

@@ -44,7 +44,7 @@ final class RaftwoodOptions {
     return workloads.stream()
         .filter(workload -> workload.needsRedis() && !byRedis)
         .findFirst()
-        .map(workload -> workload.word() + " needs --redis")
+        .map(workload -> workload.token() + " needs --redis")
         .or(
             () ->
                 otherBuild

@@ -30,7 +30,7 @@ final class LoadConnection {
   private final int pipeline;
   private final Requests requests;
   private final ResponseFramer responses;
-  private final InFlightRequests underWay;
+  private final InFlightRequests inFlight;
 
   /** What is not sent yet, up to its position. */
   private final ByteBuffer output;
@@ -48,7 +48,7 @@ final class LoadConnection {
     this.pipeline = pipeline;
     this.requests = workload.dialect().requests(endpoint, workload.shape());
     this.responses = workload.dialect().responses(workload.shape());
-    this.underWay = new InFlightRequests(pipeline);
+    this.inFlight = new InFlightRequests(pipeline);
     this.output =
         ByteBuffer.allocateDirect(
             Math.addExact(
@@ -81,7 +81,7 @@ final class LoadConnection {
   }
 
   private void begin() {
-    underWay.clear();
+    inFlight.clear();
     responses.reset();
     input.clear();
     output.clear();
@@ -117,12 +117,12 @@ final class LoadConnection {
 
   /** Whether no request is in flight. */
   boolean isIdle() {
-    return underWay.count() == 0;
+    return inFlight.count() == 0;
   }
 
   /** Whether one more request may be in flight. */
   boolean hasCapacity() {
-    return underWay.count() + offered < pipeline;
+    return inFlight.count() + offered < pipeline;
   }
 
   /** Reserves pipeline capacity for a request that is not due yet. */
@@ -139,7 +139,7 @@ final class LoadConnection {
   void sendFirst(LoadOperation operation, int variant) {
     requests.renderFirst(output, operation, preloading, variant);
     long now = System.nanoTime();
-    underWay.add(now, now);
+    inFlight.add(now, now);
   }
 
   /**
@@ -151,7 +151,7 @@ final class LoadConnection {
   void send(LoadOperation operation, long record, int variant, long due) {
     requests.render(output, operation, record, variant);
     long now = System.nanoTime();
-    underWay.add(now, due == 0 ? now : due);
+    inFlight.add(now, due == 0 ? now : due);
   }
 
   /** Sends what was appended, or as much as the socket takes. */
@@ -186,7 +186,7 @@ final class LoadConnection {
     if (!complete) {
       input.compact();
     }
-    if (complete ? underWay.count() == 0 : !input.hasRemaining()) {
+    if (complete ? inFlight.count() == 0 : !input.hasRemaining()) {
       throw new IOException("an unexpected response");
     }
     return complete;
@@ -213,14 +213,14 @@ final class LoadConnection {
    * @return nanoseconds from when it was due, or else sent, to {@code now}
    */
   long latency(long now) {
-    return now - underWay.remove();
+    return now - inFlight.remove();
   }
 
   /** Whether something has been waited for since before {@code time}. */
   boolean overdue(long time) {
     return connecting
         ? openedAt - time < 0
-        : underWay.count() > 0 && underWay.oldestSentAt() - time < 0;
+        : inFlight.count() > 0 && inFlight.oldestSentAt() - time < 0;
   }
 
   void close() {
@@ -232,7 +232,7 @@ final class LoadConnection {
       // The socket is given up in any case, and the failure that led here has been counted.
     } finally {
       registration = Optional.empty();
-      underWay.clear();
+      inFlight.clear();
     }
   }
 }

@@ -14,7 +14,7 @@ final class MixConverter implements ITypeConverter<LoadMix> {
   private static Map<String, LoadMix> named() {
     Map<String, LoadMix> named = new LinkedHashMap<>();
     for (LoadOperation operation : LoadOperation.values()) {
-      named.put(operation.word(), LoadMix.only(operation));
+      named.put(operation.token(), LoadMix.only(operation));
     }
     named.put(LoadMix.PUT_RANGE.text(), LoadMix.PUT_RANGE);
     return named;

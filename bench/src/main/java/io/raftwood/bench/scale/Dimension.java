@@ -22,7 +22,7 @@ enum Dimension {
   }
 
   /** As on the command line. */
-  String word() {
+  String token() {
     return word;
   }
 

@@ -139,7 +139,7 @@ public final class ScaleCommand implements Callable<Integer> {
 
   private Dimension dimension(String name) {
     return Stream.of(Dimension.values())
-        .filter(dimension -> dimension.word().equals(name))
+        .filter(dimension -> dimension.token().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
@@ -149,7 +149,7 @@ public final class ScaleCommand implements Callable<Integer> {
                         + name
                         + "' is not one of "
                         + Stream.of(Dimension.values())
-                            .map(Dimension::word)
+                            .map(Dimension::token)
                             .collect(Collectors.joining(", "))));
   }
 }

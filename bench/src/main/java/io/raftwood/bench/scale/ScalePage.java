@@ -27,17 +27,17 @@ final class ScalePage {
   }
 
   private static void add(Page page, Dimension dimension, List<ScalePoint> points) {
-    List<String> head = new ArrayList<>(List.of("operation", dimension.word()));
+    List<String> head = new ArrayList<>(List.of("operation", dimension.token()));
     head.addAll(LoadPage.COLUMNS);
     List<List<String>> rows = new ArrayList<>();
     points.forEach(point -> rows.add(row("put", point, point.put())));
     points.forEach(point -> rows.add(row("get", point, point.get())));
-    page.heading(dimension.word()).table(head, rows);
+    page.heading(dimension.token()).table(head, rows);
     List<String> places = points.stream().map(point -> String.valueOf(point.value())).toList();
     page.chart(
         new Chart(
             "CPU of all nodes for an operation",
-            dimension.word(),
+            dimension.token(),
             places,
             "us",
             List.of(
@@ -46,7 +46,7 @@ final class ScalePage {
     page.chart(
         new Chart(
             "Latency",
-            dimension.word(),
+            dimension.token(),
             places,
             "us",
             List.of(

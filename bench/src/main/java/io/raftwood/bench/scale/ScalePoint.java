@@ -40,7 +40,7 @@ record ScalePoint(
     return String.format(
         Locale.ROOT,
         FORM,
-        dimension.word(),
+        dimension.token(),
         value,
         number(put.perSecond()),
         number(cpu(put)),
@@ -72,7 +72,7 @@ record ScalePoint(
 
   JsonObject json() {
     return new JsonObject()
-        .put("dimension", dimension.word())
+        .put("dimension", dimension.token())
         .put("value", value)
         .put("nodes", nodes)
         .put("mib_per_node", mibOfNode())

@@ -124,7 +124,7 @@ final class ScaleRun implements AutoCloseable {
 
   private ScalePoint point(Warm warm, Dimension dimension, int value, Size size)
       throws IOException, InterruptedException {
-    String what = dimension.word() + " " + value + ": ";
+    String what = dimension.token() + " " + value + ": ";
     RaftwoodPeer cluster = warm.cluster;
     LoadReport get = load(cluster, LoadMix.records(0), size, BETWEEN, duration, what);
     LoadReport put = load(cluster, LoadMix.records(100), size, BETWEEN, duration, what);

@@ -121,7 +121,7 @@ public enum ComparedWorkload {
   }
 
   /** As on the command line: {@code get-plain}. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -128,7 +128,7 @@ record TorturePlan(
   }
 
   private String untilTheEnd() {
-    String kinds = faults.stream().map(FaultKind::word).collect(Collectors.joining(","));
+    String kinds = faults.stream().map(FaultKind::token).collect(Collectors.joining(","));
     boolean all = faults.size() == FaultKind.values().length;
     return (all ? "" : " --fault " + (kinds.isEmpty() ? "none" : kinds))
         + " --duration "

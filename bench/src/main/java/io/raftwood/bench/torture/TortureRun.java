@@ -197,7 +197,7 @@ final class TortureRun {
     schedule.run(plan.duration(), plan.rest());
     schedule
         .notDone()
-        .forEach((kind, why) -> results.add(CheckResult.skipped("fault " + kind.word(), why)));
+        .forEach((kind, why) -> results.add(CheckResult.skipped("fault " + kind.token(), why)));
   }
 
   /** After the last healing all nodes must get ready by themselves. */
@@ -280,7 +280,7 @@ final class TortureRun {
             case SYNCS -> preloads.noSyncs().or(() -> few);
             case CLOCKS -> preloads.noClocks().or(() -> few);
           };
-      reason.ifPresent(why -> results.add(CheckResult.skipped("fault " + kind.word(), why)));
+      reason.ifPresent(why -> results.add(CheckResult.skipped("fault " + kind.token(), why)));
       if (reason.isEmpty()) {
         kinds.add(kind);
       }
@@ -295,7 +295,7 @@ final class TortureRun {
         timeline.faults().stream().map(Timeline.Span::name).distinct().sorted().toList();
     List<String> left =
         possible.stream()
-            .map(FaultKind::word)
+            .map(FaultKind::token)
             .filter(word -> !struck.contains(word) && !skipped("fault " + word))
             .toList();
     if (plan.faults().isEmpty()) {

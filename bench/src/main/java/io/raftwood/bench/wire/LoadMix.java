@@ -55,6 +55,6 @@ public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
       return "put-range";
     }
     boolean records = first == LoadOperation.PUT;
-    return records ? percent + " % put" : first.word();
+    return records ? percent + " % put" : first.token();
   }
 }

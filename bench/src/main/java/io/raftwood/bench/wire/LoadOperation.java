@@ -37,7 +37,7 @@ public enum LoadOperation {
   static final int BATCH_COMMANDS = 50;
 
   /** As on the command line: {@code tree-get}. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

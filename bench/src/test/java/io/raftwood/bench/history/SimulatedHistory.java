@@ -52,11 +52,11 @@ final class SimulatedHistory {
     drafts.sort(Comparator.comparingLong(Draft::effect));
     Map<String, RegisterModel.State> states = new HashMap<>();
     List<Operation> history = new ArrayList<>();
-    drafts.forEach(draft -> history.add(carryOut(draft, states)));
+    drafts.forEach(draft -> history.add(execute(draft, states)));
     return history;
   }
 
-  private Operation carryOut(Draft draft, Map<String, RegisterModel.State> states) {
+  private Operation execute(Draft draft, Map<String, RegisterModel.State> states) {
     RegisterModel.State state = states.getOrDefault(draft.key(), RegisterModel.ABSENT);
     RegisterModel.Step step = RegisterModel.apply(state, draft.action());
     if (!draft.unknown() || random.nextBoolean()) {

@@ -48,7 +48,7 @@ public class CodecBenchmark {
     return EntryCodec.encode(Puts.CLOCK, commands);
   }
 
-  /** The same entry; its commands stay encoded. */
+  /** Decodes the entry; its commands stay encoded. */
   @Benchmark
   public Entry decodeEntry() {
     return EntryCodec.decode(entry);

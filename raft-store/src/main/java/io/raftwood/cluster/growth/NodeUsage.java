@@ -52,7 +52,7 @@ public record NodeUsage(
     RESTORING;
 
     /** The word shown to operators. */
-    public String word() {
+    public String token() {
       return name().toLowerCase(Locale.ROOT);
     }
   }

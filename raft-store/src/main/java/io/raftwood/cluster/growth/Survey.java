@@ -64,7 +64,7 @@ public record Survey(
         return Optional.of(
             group.name()
                 + " is "
-                + state.map(NodeUsage.State::word).orElse("catching up")
+                + state.map(NodeUsage.State::token).orElse("catching up")
                 + " on "
                 + node);
       }

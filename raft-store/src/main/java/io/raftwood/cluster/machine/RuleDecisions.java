@@ -13,12 +13,12 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
   ClusterResult set(ClusterCommand.SetRule command) {
     Sharding now = map.sharding();
     RuleChange change = now.ruleChange();
-    SlotRule wanted = change.isUnderWay() ? now.rule().other() : now.rule();
+    SlotRule wanted = change.isInProgress() ? now.rule().other() : now.rule();
     if (change.version() > 0 && (command.initial() || command.rule() == wanted)) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
     if (command.rule() == now.rule()) {
-      return step(now.rule(), Stage.IDLE, change.isUnderWay() ? "the change was cancelled" : "");
+      return step(now.rule(), Stage.IDLE, change.isInProgress() ? "the change was cancelled" : "");
     }
     if (now.pending().isPresent()) {
       return new ClusterResult.InvalidPlacement(now.pending().get().parent() + " is being split");
@@ -32,7 +32,7 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
   ClusterResult checked(ClusterCommand.RuleChecked command) {
     SlotRule rule = map.sharding().rule();
     RuleChange change = map.sharding().ruleChange();
-    if (!change.isUnderWay() || change.version() != command.version()) {
+    if (!change.isInProgress() || change.version() != command.version()) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
     if (!command.obstacle().isEmpty()) {

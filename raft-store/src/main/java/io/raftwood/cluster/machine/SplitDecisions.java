@@ -36,7 +36,7 @@ record SplitDecisions(ClusterState state, ClusterMap map) {
     if (map.sharding().pending().isPresent()) {
       return refused(map.sharding().pending().get().parent() + " is being split");
     }
-    if (map.sharding().ruleChange().isUnderWay()) {
+    if (map.sharding().ruleChange().isInProgress()) {
       return refused("hash tags are being turned on or off");
     }
     if (map.group(parent).filter(group -> group.slots().canBeCutAt(cut)).isEmpty()) {

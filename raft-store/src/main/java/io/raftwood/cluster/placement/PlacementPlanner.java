@@ -89,7 +89,7 @@ public final class PlacementPlanner {
       throw new PlanRefusedException("node " + next + " is not up: start it first");
     }
     if (target.standing() != MemberState.ACTIVE) {
-      throw new PlanRefusedException("node " + next + " is " + target.standing().word());
+      throw new PlanRefusedException("node " + next + " is " + target.standing().token());
     }
     for (Map.Entry<String, List<String>> group : wanted.entrySet()) {
       if (group.getValue().contains(old)) {

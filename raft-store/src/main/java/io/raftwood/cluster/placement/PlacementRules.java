@@ -76,7 +76,7 @@ public final class PlacementRules {
       return Optional.of("node " + name + " was added but has never been started");
     }
     if (node.get().standing() != MemberState.ACTIVE) {
-      return Optional.of("node " + name + " is " + node.get().standing().word());
+      return Optional.of("node " + name + " is " + node.get().standing().token());
     }
     boolean begun = map.cache().group(group).filter(cache -> cache.epoch() > 0).isPresent();
     return begun && map.cache().member(name).isEmpty()

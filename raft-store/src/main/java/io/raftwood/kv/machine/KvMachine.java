@@ -92,7 +92,7 @@ public final class KvMachine implements TransactionalMachine {
   private static boolean isOneWalk(QueryContext context, Bytes query) {
     return KvQueryCodec.isRange(query)
         && RecordLocation.isByName(context.level())
-        && !RecordMove.isUnderWay(context.view());
+        && !RecordMove.isInProgress(context.view());
   }
 
   private static Bytes reply(QueryContext context, Bytes query) {

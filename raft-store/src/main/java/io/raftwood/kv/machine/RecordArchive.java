@@ -87,7 +87,7 @@ public final class RecordArchive implements Archive {
   /** The move begins in the commit that allows the first row by name. */
   private static boolean isAllByName(StorageView view) {
     try (StorageCursor rows = view.scan(RowKeys.BY_NAME)) {
-      return rows.next() && !RecordMove.isUnderWay(view);
+      return rows.next() && !RecordMove.isInProgress(view);
     }
   }
 

@@ -27,6 +27,6 @@ public final class RecordMover implements Housekeeper {
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {
-    return RecordMove.isUnderWay(view) ? Optional.of(MOVE) : Optional.empty();
+    return RecordMove.isInProgress(view) ? Optional.of(MOVE) : Optional.empty();
   }
 }

@@ -110,7 +110,7 @@ public final class SweepMachine implements Machine {
   /** Counting finds records only in the order of names, so their move has to be finished. */
   @Override
   public boolean isSettled(StorageView view) {
-    return SweepRow.read(view).isEmpty() && !RecordMove.isUnderWay(view);
+    return SweepRow.read(view).isEmpty() && !RecordMove.isInProgress(view);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class Sweeper implements Housekeeper {
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {
-    return SweepRow.read(view).map(underWay -> PAGE);
+    return SweepRow.read(view).map(inFlight -> PAGE);
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class RecordMove {
   private RecordMove() {}
 
   /** Whether there may be records that are not in the order of their names. */
-  public static boolean isUnderWay(StorageView view) {
+  public static boolean isInProgress(StorageView view) {
     return view.get(KEY).isPresent();
   }
 

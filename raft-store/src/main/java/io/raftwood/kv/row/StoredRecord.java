@@ -62,7 +62,7 @@ public final class StoredRecord {
     }
     Optional<RecordRow> placed = RecordLocation.row(batch, place);
     this.inPlace = placed.isPresent();
-    boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isUnderWay(batch);
+    boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isInProgress(batch);
     this.row = elsewhere ? RecordLocation.row(batch, rowKey) : placed;
   }
 

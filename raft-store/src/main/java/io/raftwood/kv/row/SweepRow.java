@@ -49,7 +49,7 @@ public record SweepRow(Phase phase, Bytes next, Optional<KeyRange> orphans, long
   public static Optional<Integer> nextDatabase(StorageView group) {
     return read(group)
         .flatMap(
-            underWay ->
+            inFlight ->
                 Databases.used(group).stream()
                     .filter(database -> read(Databases.in(database, group)).isPresent())
                     .max(Comparator.naturalOrder()));

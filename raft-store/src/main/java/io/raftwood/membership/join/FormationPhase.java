@@ -25,7 +25,7 @@ public enum FormationPhase {
   }
 
   /** The word in the identity file. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT);
   }
 

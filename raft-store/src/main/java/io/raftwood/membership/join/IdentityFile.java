@@ -52,7 +52,7 @@ final class IdentityFile {
             + ("\nname=" + identity.name())
             + ("\nincarnation=" + identity.incarnation())
             + ("\nstarts=" + identity.starts() + level)
-            + ("\nphase=" + identity.phase().word())
+            + ("\nphase=" + identity.phase().token())
             + ("\nindex=" + identity.index())
             + ("\nformation=" + identity.formation().map(IdentityFile::hex).orElse(NO_FORMATION))
             + "\n";

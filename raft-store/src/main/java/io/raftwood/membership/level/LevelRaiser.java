@@ -36,7 +36,7 @@ public final class LevelRaiser {
   private final Supplier<? extends Collection<? extends RaftGroup>> replicas;
   private final MemberLevels members;
   private final JoinLevelGuard newcomers;
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private volatile long proposedInTerm = -1;
 
   /** Acts on {@code replicas}, all that run on this node. */
@@ -91,7 +91,7 @@ public final class LevelRaiser {
 
   /** Runs {@code step} unless an earlier step of this group is in flight. */
   private void once(RaftGroup group, Supplier<CompletableFuture<?>> step) {
-    if (underWay.add(group.group())) {
+    if (inFlight.add(group.group())) {
       int before = group.level();
       step.get()
           .whenComplete(
@@ -99,7 +99,7 @@ public final class LevelRaiser {
                 if (group.level() > before) {
                   LOG.info("{} is at feature level {}", group.group(), group.level());
                 }
-                underWay.remove(group.group());
+                inFlight.remove(group.group());
               });
     }
   }

@@ -49,11 +49,11 @@ public final class MembershipSteps implements PeerService {
     if (!busy.add(request.group())) {
       return refuse(request.group() + " is busy with an earlier step");
     }
-    return carryOut(replica.get(), request)
+    return execute(replica.get(), request)
         .whenComplete((reply, failure) -> busy.remove(request.group()));
   }
 
-  private static CompletableFuture<MembershipStepReply> carryOut(
+  private static CompletableFuture<MembershipStepReply> execute(
       HostedReplica replica, MembershipStepRequest request) {
     ReplicaStatus status = replica.group().status();
     if (status.role() != ReplicaStatus.Role.LEADER) {

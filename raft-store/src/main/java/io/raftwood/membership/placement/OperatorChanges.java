@@ -83,7 +83,7 @@ public final class OperatorChanges {
     try {
       Wish wish = change.dispatch(new Planning(map, force));
       return (force ? Optional.<String>empty() : busy(map, wish))
-          .map(OperatorChanges::underWay)
+          .map(OperatorChanges::inFlight)
           .orElseGet(() -> NodeChangeResult.made(map.epoch(), wish.groups()));
     } catch (PlanRefusedException e) {
       return refusal(e);
@@ -94,7 +94,7 @@ public final class OperatorChanges {
     return new GroupUnavailableException("the node is not a member of a cluster yet");
   }
 
-  private static NodeChangeResult underWay(String group) {
+  private static NodeChangeResult inFlight(String group) {
     return NodeChangeResult.not(
         Verdict.UNDER_WAY, "a change of " + group + " is under way: wait until it is done");
   }
@@ -136,7 +136,7 @@ public final class OperatorChanges {
     }
     Optional<String> busy = force ? Optional.empty() : busy(map.get(), wish);
     if (busy.isPresent()) {
-      return CompletableFuture.completedFuture(underWay(busy.get()));
+      return CompletableFuture.completedFuture(inFlight(busy.get()));
     }
     return propose
         .apply(wish.command(), deadline)

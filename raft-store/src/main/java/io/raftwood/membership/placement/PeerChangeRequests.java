@@ -80,7 +80,7 @@ public final class PeerChangeRequests implements PeerChanges {
         group,
         (map, record) -> {
           String node = node(map, group, peer);
-          return carriedOut(
+          return executed(
               new NodeChange.Lead(group, node),
               peers(map, record),
               group,
@@ -109,7 +109,7 @@ public final class PeerChangeRequests implements PeerChanges {
         (map, record) -> {
           List<String> nodes = named.stream().map(peer -> node(map, group, peer)).toList();
           List<String> voters = choice.apply(record.voters(), nodes);
-          return carriedOut(
+          return executed(
               new NodeChange.AssignVoters(group, voters, true),
               peers(map, record),
               group,
@@ -130,7 +130,7 @@ public final class PeerChangeRequests implements PeerChanges {
     }
   }
 
-  private CompletableFuture<Outcome> carriedOut(
+  private CompletableFuture<Outcome> executed(
       NodeChange change, List<PeerId> before, String group, BooleanSupplier done) {
     return changes
         .make(change, false, Deadline.after(PROPOSAL_TIME))
@@ -141,7 +141,7 @@ public final class PeerChangeRequests implements PeerChanges {
                     : refused(reply.message()))
         .exceptionally(
             failure ->
-                new Outcome.UnderWay(
+                new Outcome.InProgress(
                     group + ": it is not known whether the change is wanted: " + failure));
   }
 
@@ -167,7 +167,7 @@ public final class PeerChangeRequests implements PeerChanges {
                   .orElse(List.of())));
     } else if (deadline.passed()) {
       outcome.complete(
-          new Outcome.UnderWay(
+          new Outcome.InProgress(
               group
                   + ": wanted, but not carried out yet; it goes on: see 'raftwood admin groups'"));
     } else {

@@ -34,7 +34,7 @@ public final class PlacementExecutor {
   private final PeerTransport transport;
   private final Optional<LeaderPreference> preference;
   private final CacheVoters seats;
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
   /**
    * Acts while {@code leadsMeta}, on what {@code directory} and {@code groups} show.
@@ -65,7 +65,7 @@ public final class PlacementExecutor {
       return;
     }
     for (GroupRecord group : map.get().groups()) {
-      boolean started = !underWay.contains(group.name()) && reconcile(map.get(), group);
+      boolean started = !inFlight.contains(group.name()) && reconcile(map.get(), group);
       if (started && group.name().equals(ClusterMap.META_GROUP)) {
         return;
       }
@@ -82,7 +82,7 @@ public final class PlacementExecutor {
     if (step.isEmpty() || leader.isEmpty()) {
       return false;
     }
-    underWay.add(group.name());
+    inFlight.add(group.name());
     LOG.info(
         "placement of {}: {} requested from node '{}'",
         group.name(),
@@ -112,7 +112,7 @@ public final class PlacementExecutor {
         .thenApply(MembershipStepReply::decode)
         .whenComplete(
             (reply, failure) -> {
-              underWay.remove(request.group());
+              inFlight.remove(request.group());
               if (failure != null) {
                 LOG.info("placement of {}: no response: {}", request.group(), failure.toString());
               } else if (!reply.done()) {

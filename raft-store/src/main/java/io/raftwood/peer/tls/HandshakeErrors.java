@@ -26,9 +26,9 @@ final class HandshakeErrors {
 
   static String of(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      Optional<String> words = known(cause);
-      if (words.isPresent()) {
-        return words.get();
+      Optional<String> description = known(cause);
+      if (description.isPresent()) {
+        return description.get();
       }
     }
     return "the TLS handshake failed: " + last(failure);

@@ -44,7 +44,7 @@ public final class DiskSpaceGate {
     refused.increment();
     return Optional.of(
         new DiskFullException(
-            group + ": the disks of its leader or of too many voters are " + now.word()));
+            group + ": the disks of its leader or of too many voters are " + now.token()));
   }
 
   /** Kernel commands add no data; a bundle passes if all its commands do. */

@@ -86,7 +86,7 @@ final class TransactionRun {
     WorkAccount account = account(transaction);
     seen = MeteredBatch.ofTransaction(changes, account);
     try {
-      return carryOut(transaction, firstUnmet(transaction.conditions()), bytesMax);
+      return execute(transaction, firstUnmet(transaction.conditions()), bytesMax);
     } catch (WorkAccount.ExceededException e) {
       return new TransactionResult.TooLong();
     } finally {
@@ -106,7 +106,7 @@ final class TransactionRun {
       return new TransactionResult.TooLong();
     }
     seen = changes;
-    return carryOut(transaction, unmet, bytesMax);
+    return execute(transaction, unmet, bytesMax);
   }
 
   private WorkAccount account(Transaction transaction) {
@@ -118,7 +118,7 @@ final class TransactionRun {
         : WorkAccount.of(WorkAccount.TRANSACTION_MAX);
   }
 
-  private TransactionResult carryOut(Transaction transaction, int unmet, int bytesMax) {
+  private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {
     boolean alone = budget.isWhole();
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
@@ -127,7 +127,7 @@ final class TransactionRun {
     MemoryMeter.use((long) STEP_BYTES * steps.size());
     for (Step step : steps) {
       long memory = MemoryMeter.mark();
-      Bytes result = carryOut(step);
+      Bytes result = execute(step);
       MemoryMeter.reset(memory);
       MemoryMeter.useValue(result.length());
       if (step.writes() && machine(step.family()).isRefusal(step.payload(), result)) {
@@ -175,7 +175,7 @@ final class TransactionRun {
     return 0;
   }
 
-  private Bytes carryOut(Step step) {
+  private Bytes execute(Step step) {
     TransactionalMachine machine = machine(step.family());
     if (!step.writes()) {
       return machine.queryWithin(view(), step.payload());

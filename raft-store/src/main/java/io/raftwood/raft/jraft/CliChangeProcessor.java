@@ -60,10 +60,10 @@ final class CliChangeProcessor<T extends Message> extends RpcRequestProcessor<T>
   }
 
   private void reply(Outcome outcome, RpcRequestClosure done) {
-    if (outcome instanceof Outcome.Done carriedOut) {
-      done.sendResponse(reply.apply(carriedOut));
-    } else if (outcome instanceof Outcome.UnderWay underWay) {
-      done.run(new Status(RaftError.ETIMEDOUT, "%s", underWay.reason()));
+    if (outcome instanceof Outcome.Done executed) {
+      done.sendResponse(reply.apply(executed));
+    } else if (outcome instanceof Outcome.InProgress inFlight) {
+      done.run(new Status(RaftError.ETIMEDOUT, "%s", inFlight.reason()));
     } else if (outcome instanceof Outcome.Refused refused) {
       done.run(new Status(RaftError.EPERM, "%s", refused.reason()));
     }

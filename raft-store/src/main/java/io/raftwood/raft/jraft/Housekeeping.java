@@ -121,7 +121,7 @@ final class Housekeeping {
     }
     if (flushDue) {
       flushNanos = now;
-      snapshots.flush(effort());
+      snapshots.flush(workLimit());
     }
   }
 
@@ -132,7 +132,7 @@ final class Housekeeping {
       snapshotNanos = now;
       flushNanos = now;
       role.bytesSinceSnapshot().set(0);
-      snapshots.takeAtOnce(effort(), this::logFailure);
+      snapshots.takeAtOnce(workLimit(), this::logFailure);
       return true;
     }
     return false;
@@ -142,7 +142,7 @@ final class Housekeeping {
     return spec.space().here().get().atMost(DiskSpace.SHORT);
   }
 
-  private Cleanup effort() {
+  private Cleanup workLimit() {
     return scarce() ? Cleanup.THOROUGH : Cleanup.USUAL;
   }
 

@@ -317,11 +317,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   /** Begins to free what deletes have left on disk; does not block. */
-  CompletableFuture<Void> freeSpace(Cleanup effort) {
+  CompletableFuture<Void> freeSpace(Cleanup workLimit) {
     if (!leads() && control.isAtLastSnapshot()) {
       snapshots.wishForEntry();
     }
-    return control.snapshot(effort);
+    return control.snapshot(workLimit);
   }
 
   /** The other voters that have replied to this leader lately; empty on other replicas. */

@@ -267,9 +267,9 @@ final class JRaftGroupControl implements GroupControl {
     return snapshot(Cleanup.PROMPT);
   }
 
-  CompletableFuture<Void> snapshot(Cleanup effort) {
+  CompletableFuture<Void> snapshot(Cleanup workLimit) {
     return newEntry()
-        .thenCompose(done -> run(closure -> handle.snapshotTaker().take(effort, closure)));
+        .thenCompose(done -> run(closure -> handle.snapshotTaker().take(workLimit, closure)));
   }
 
   /**

@@ -40,7 +40,7 @@ public final class BlockedCall {
 
   private final Blocking node;
   private final Caller caller;
-  private final CompletableFuture<BlockingReply> response = new CompletableFuture<>();
+  private final CompletableFuture<BlockingReply> result = new CompletableFuture<>();
   private final long sinceNanos = System.nanoTime();
 
   /** Whether the call is waiting with no request in flight. The thread that clears this goes on. */
@@ -70,12 +70,12 @@ public final class BlockedCall {
       timer = Optional.of(later(call.timeoutMillis(), this::timeOut));
     }
     guarded(call.isOwnProbe() ? this::attempt : this::probe);
-    return response;
+    return result;
   }
 
   /** Whether the call is queued at the leader and has not ended. */
   public boolean isBlocked() {
-    return queued && !response.isDone();
+    return queued && !result.isDone();
   }
 
   /** Ends the call with {@code reply} if it is idle, and returns whether it was. Thread-safe. */
@@ -155,7 +155,7 @@ public final class BlockedCall {
     } else {
       caller.refusal().ifPresent(this::reply);
     }
-    return response.isDone();
+    return result.isDone();
   }
 
   private void attempt() {
@@ -330,12 +330,12 @@ public final class BlockedCall {
 
   private void end(Optional<RedisReply> reply, Optional<BlockingReply.Receipt> receipt) {
     leave();
-    response.complete(new BlockingReply(reply, receipt, waitEndNanos));
+    result.complete(new BlockingReply(reply, receipt, waitEndNanos));
   }
 
   private void fail(Throwable failure) {
     leave();
-    response.completeExceptionally(failure);
+    result.completeExceptionally(failure);
   }
 
   private void leave() {

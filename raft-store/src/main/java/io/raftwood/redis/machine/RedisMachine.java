@@ -263,12 +263,12 @@ public final class RedisMachine implements TransactionalMachine {
 
   private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {
     return ofOneKey
-        ? response(context, read)
+        ? dispatch(context, read)
         : replyMetered(
             context,
             isShort(read),
             read instanceof RedisRead.IfShort,
-            view -> response(view, read));
+            view -> dispatch(view, read));
   }
 
   /**
@@ -298,7 +298,7 @@ public final class RedisMachine implements TransactionalMachine {
    */
   public static RedisReply readBriefly(QueryContext context, int database, RedisRead read) {
     boolean brief = read instanceof RedisRead.IfShort || read.keys().size() > RedisLimits.FEW_KEYS;
-    return replyMetered(Databases.in(database, context), true, brief, view -> response(view, read));
+    return replyMetered(Databases.in(database, context), true, brief, view -> dispatch(view, read));
   }
 
   /** Whether {@code read} touches so few rows that it can be repeated if they change meanwhile. */
@@ -338,7 +338,7 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static RedisReply response(QueryContext context, RedisRead read) {
+  private static RedisReply dispatch(QueryContext context, RedisRead read) {
     return reply(() -> read.dispatch(new KeyReader(context)));
   }
 

@@ -132,7 +132,7 @@ class SplitDecisionsTest {
     apply(new ClusterCommand.RuleChecked(2, ""));
     apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true));
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
-    assertThat(map().sharding().ruleChange().isUnderWay()).isFalse();
+    assertThat(map().sharding().ruleChange().isInProgress()).isFalse();
     assertThat(map().sharding().slotEpoch()).isEqualTo(2);
   }
 

@@ -73,14 +73,14 @@ class KvMachineModelTest {
       if (step % STEPS_PER_MOVE == 0) {
         move();
       }
-      stepsWhileMoving += RecordMove.isUnderWay(batch) ? 1 : 0;
+      stepsWhileMoving += RecordMove.isInProgress(batch) ? 1 : 0;
       step(step);
       if (step % STEPS_PER_RECOUNT == 0) {
         new KvRecount(batch, model, level).check("seed " + SEED + " step " + step);
       }
     }
     assertThat(stepsWhileMoving).isBetween(STEPS / 20, STEPS / 2);
-    assertThat(RecordMove.isUnderWay(batch)).isFalse();
+    assertThat(RecordMove.isInProgress(batch)).isFalse();
     assertEveryOutcomeWasSeen();
   }
 

@@ -94,7 +94,7 @@ record KvRecount(StorageView view, KvModel model, int level) {
     boolean named =
         RecordLocation.isByName(level) && held.id().kind() != RecordKind.SORTED_SET_MEMBER;
     return named
-        && (!RecordMove.isUnderWay(view) || view.get(RowKeys.named(held.id())).isPresent());
+        && (!RecordMove.isInProgress(view) || view.get(RowKeys.named(held.id())).isPresent());
   }
 
   private static RecordRow row(Held held) {
@@ -111,7 +111,7 @@ record KvRecount(StorageView view, KvModel model, int level) {
         .as("totals %s", when)
         .isEqualTo(model.countAll(new KvQuery.CountAll()));
     int rows = view.get(Bytes.of(Keyspace.CATALOGUE.tag(), 0)).isPresent() ? 1 : 0;
-    rows += RecordMove.isUnderWay(view) ? 1 : 0;
+    rows += RecordMove.isInProgress(view) ? 1 : 0;
     for (RecordKind kind :
         List.of(RecordKind.HASH_FIELD, RecordKind.SET_MEMBER, RecordKind.SORTED_SET_MEMBER)) {
       for (Map.Entry<Bytes, List<Held>> table : tablesOf(kind).entrySet()) {

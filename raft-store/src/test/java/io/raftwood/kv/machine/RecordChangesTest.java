@@ -73,7 +73,7 @@ class RecordChangesTest {
     if (level > FeatureLevel.FIRST && !raised) {
       raised = true;
       machine.raised(context(level), FeatureLevel.FIRST);
-      while (RecordMove.isUnderWay(batch)) {
+      while (RecordMove.isInProgress(batch)) {
         machine.apply(context(level), KvCommandCodec.encode(new KvCommand.MoveRecords(10)));
       }
       assertThat(pending.mark()).isZero();

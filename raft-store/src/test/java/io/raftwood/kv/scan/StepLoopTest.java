@@ -20,12 +20,12 @@ class StepLoopTest {
 
   @Test
   void stepsThatTakeTheirTimeAreTakenOneAfterAnother() {
-    AtomicInteger underWay = new AtomicInteger();
+    AtomicInteger inFlight = new AtomicInteger();
     StepLoop.run(
             () -> {
-              assertThat(underWay.getAndIncrement()).isZero();
+              assertThat(inFlight.getAndIncrement()).isZero();
               return CompletableFuture.supplyAsync(
-                  () -> underWay.decrementAndGet() == 0 && steps.incrementAndGet() < 1_000,
+                  () -> inFlight.decrementAndGet() == 0 && steps.incrementAndGet() < 1_000,
                   ForkJoinPool.commonPool());
             })
         .join();

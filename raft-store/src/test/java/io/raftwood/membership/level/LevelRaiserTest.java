@@ -40,7 +40,7 @@ class LevelRaiserTest {
       new LevelControl(() -> Optional.of(meta.map()), members, meta::level, () -> false);
 
   LevelRaiserTest() {
-    meta.carryOut(new ClusterCommand.FormCluster(FORMATION));
+    meta.execute(new ClusterCommand.FormCluster(FORMATION));
     for (Formation.Member member : FORMATION.members()) {
       nodes.put(member.name(), new Node(member.name(), member.incarnation()));
     }
@@ -184,7 +184,7 @@ class LevelRaiserTest {
         () -> {
           replaceDisk("n3", State.OLD);
           Node node = nodes.get("n3");
-          meta.carryOut(new ClusterCommand.RegisterIncarnation("n3", node.incarnation, 0));
+          meta.execute(new ClusterCommand.RegisterIncarnation("n3", node.incarnation, 0));
         };
     tick(3);
     assertThat(meta.level()).isEqualTo(1);
@@ -246,7 +246,7 @@ class LevelRaiserTest {
     return newcomers.admit(
         command,
         () -> {
-          meta.carryOut(command);
+          meta.execute(command);
           return CompletableFuture.completedFuture(null);
         });
   }

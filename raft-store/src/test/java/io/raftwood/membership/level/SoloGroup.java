@@ -43,7 +43,7 @@ final class SoloGroup implements RaftGroup {
             new BarrierHashes(Runnable::run));
   }
 
-  void carryOut(ClusterCommand command) {
+  void execute(ClusterCommand command) {
     propose(ClusterMachine.command(command, Optional.empty()), Deadline.after(Duration.ZERO));
   }
 

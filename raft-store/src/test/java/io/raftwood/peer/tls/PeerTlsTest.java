@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
-import io.raftwood.fixtures.LongAnswerer;
+import io.raftwood.fixtures.LargeResponder;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
@@ -326,7 +326,7 @@ class PeerTlsTest {
   /** Else no long answer would leave any more after some of them. */
   @Test
   void aLongAnswerThatHasLeftLeavesItsRoomToOthers() {
-    LongAnswerer service = new LongAnswerer(1 << 20);
+    LargeResponder service = new LargeResponder(1 << 20);
     try (TlsNode one = node("n1", TlsMigrationStage.REQUIRE);
         TlsNode two = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", one, "n2", two);

@@ -188,7 +188,7 @@ class JRaftGroupIT {
           .replica(from)
           .control()
           .transferLeadership(cluster.peer(target))
-          .exceptionally(underWay -> null)
+          .exceptionally(inFlight -> null)
           .join();
     }
     return cluster.replica(target).status().role() == Role.LEADER;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.fixtures.LongAnswerer;
+import io.raftwood.fixtures.LargeResponder;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import java.io.DataOutputStream;
@@ -24,7 +24,7 @@ class UnsentRepliesTest {
   private final JRaftRuntime runtime = new JRaftRuntime(address);
 
   /** More than the system takes from a process for one that does not read. */
-  private final LongAnswerer service = new LongAnswerer(32 << 20);
+  private final LargeResponder service = new LargeResponder(32 << 20);
 
   @BeforeEach
   void start() {

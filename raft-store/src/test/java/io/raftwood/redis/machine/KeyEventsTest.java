@@ -145,7 +145,7 @@ class KeyEventsTest {
                     .formatted(
                         event.database(),
                         event.name().text(),
-                        ObjectType.of(event.type()).map(ObjectType::word).orElse("string"),
+                        ObjectType.of(event.type()).map(ObjectType::token).orElse("string"),
                         event.key().toUtf8()))
         .toList();
   }

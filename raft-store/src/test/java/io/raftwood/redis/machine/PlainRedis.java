@@ -266,7 +266,6 @@ final class PlainRedis implements RedisWrite.Handler<RedisReply>, RedisRead.Hand
     };
   }
 
-  /** {@link PlainObjects} has them. */
   @Override
   public RedisReply ofObjects(RedisWrite.OfObjects command) {
     throw new IllegalArgumentException("no part of the model");

@@ -39,7 +39,7 @@ public final class CredentialCheck {
   private final WrongPasswords wrong;
   private final PendingLogins tries = new PendingLogins();
   private final Map<Bytes, Verified> remembered = new ConcurrentHashMap<>();
-  private final Map<Bytes, CompletableFuture<Optional<UserRecord>>> underWay =
+  private final Map<Bytes, CompletableFuture<Optional<UserRecord>>> inFlight =
       new ConcurrentHashMap<>();
 
   /**
@@ -141,20 +141,20 @@ public final class CredentialCheck {
       return NOBODY;
     }
     CompletableFuture<Optional<UserRecord>> begun = new CompletableFuture<>();
-    CompletableFuture<Optional<UserRecord>> other = underWay.putIfAbsent(digest, begun);
+    CompletableFuture<Optional<UserRecord>> other = inFlight.putIfAbsent(digest, begun);
     if (other != null) {
       return other;
     }
     if (work.isFull() || tries.isFull(client)) {
       // Reject before recording the attempt: a flood of unchecked ones would evict real ones.
-      underWay.remove(digest);
+      inFlight.remove(digest);
       begun.completeExceptionally(PasswordWork.overloaded());
       return begun;
     }
     WrongPasswords.Guesser guesser = new WrongPasswords.Guesser(client, given.name());
     long seconds = wrong.begin(guesser);
     if (seconds > 0) {
-      underWay.remove(digest);
+      inFlight.remove(digest);
       begun.completeExceptionally(
           new RequestRefusedException(Outcome.PASSWORD_DELAYED, seconds + " s"));
       return begun;
@@ -174,7 +174,7 @@ public final class CredentialCheck {
               } else {
                 wrong.wrong(digest, named);
               }
-              underWay.remove(digest);
+              inFlight.remove(digest);
               if (failure == null) {
                 begun.complete(user);
               } else {

@@ -61,9 +61,9 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
   }
 
   /** A read that does not fill the buffer has drained the socket: another would waste a syscall. */
-  private void note(long count, boolean budgetLeft) {
+  private void note(long count, boolean bufferLeft) {
     if (count > 0) {
-      readsLeft = budgetLeft ? 0 : readsLeft - 1;
+      readsLeft = bufferLeft ? 0 : readsLeft - 1;
     }
   }
 

@@ -129,7 +129,7 @@ public final class AdminHandler {
     fields.put("incarnation", node.incarnation());
     fields.put("index", node.index());
     fields.put("starts", node.starts());
-    fields.put("standing", node.standing().word());
+    fields.put("standing", node.standing().token());
     fields.put("state", state(node, vitals));
     vitals.ifPresent(
         known -> {
@@ -137,7 +137,7 @@ public final class AdminHandler {
           fields.put("version", known.figures().version());
           fields.put("diskFreeBytes", known.figures().diskFreeBytes());
           fields.put("diskTotalBytes", known.figures().diskTotalBytes());
-          fields.put("diskRoom", known.figures().space().word());
+          fields.put("diskRoom", known.figures().space().token());
         });
     return fields;
   }

@@ -149,7 +149,7 @@ public final class GrowthHandler {
     fields.put("node", node);
     fields.put("bytes", replica.bytes());
     fields.put("settled", replica.state() == NodeUsage.State.SETTLED);
-    fields.put("state", replica.state().word());
+    fields.put("state", replica.state().token());
     fields.put("sweptRows", replica.sweptRows());
     reports.stream()
         .filter(

@@ -44,7 +44,7 @@ public record HashTagsHandler(ClusterAdmin admin) {
     RuleChange change = sharding.ruleChange();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("enabled", sharding.rule() == SlotRule.HASH_TAGS);
-    fields.put("changing", change.isUnderWay());
+    fields.put("changing", change.isInProgress());
     fields.put("version", change.version());
     if (!change.obstacle().isEmpty()) {
       fields.put("obstacle", change.obstacle());

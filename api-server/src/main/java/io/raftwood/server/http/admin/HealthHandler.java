@@ -60,10 +60,10 @@ public final class HealthHandler {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", node.name());
     fields.put("http", node.http().toString());
-    fields.put("standing", node.standing().word());
+    fields.put("standing", node.standing().token());
     // The responding node is up, however old its last report is.
-    boolean responses = node.name().equals(admin.controls().node());
-    fields.put("state", responses ? "up" : AdminHandler.state(node, vitals));
+    boolean isSelf = node.name().equals(admin.controls().node());
+    fields.put("state", isSelf ? "up" : AdminHandler.state(node, vitals));
     fields.put(
         "leads",
         health.groups().stream()
@@ -75,7 +75,7 @@ public final class HealthHandler {
           fields.put("version", known.figures().version());
           fields.put("diskFreeBytes", known.figures().diskFreeBytes());
           fields.put("diskTotalBytes", known.figures().diskTotalBytes());
-          fields.put("diskRoom", known.figures().space().word());
+          fields.put("diskRoom", known.figures().space().token());
         });
     return fields;
   }

@@ -62,11 +62,11 @@ public final class NodeControlHandler {
   }
 
   private Map<String, Object> levels() {
-    Map<String, String> words = new TreeMap<>();
-    controls.logLevels().forEach((name, level) -> words.put(name, level.word()));
+    Map<String, String> levels = new TreeMap<>();
+    controls.logLevels().forEach((name, level) -> levels.put(name, level.token()));
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("node", controls.node());
-    fields.put("levels", words);
+    fields.put("levels", levels);
     return fields;
   }
 

@@ -86,7 +86,7 @@ public final class PlacementHandler {
     fields.put("name", node.name());
     fields.put("http", node.http().toString());
     fields.put("raft", node.raft().toString());
-    fields.put("standing", node.standing().word());
+    fields.put("standing", node.standing().token());
     if (node.certificatesFrom() > 0) {
       fields.put("certificatesFrom", Instant.ofEpochSecond(node.certificatesFrom()).toString());
     }

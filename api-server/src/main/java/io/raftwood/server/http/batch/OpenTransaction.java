@@ -246,9 +246,9 @@ final class OpenTransaction {
       fields.number("unmet-line", conditions().get(done.unmet() - 1).call().number());
     }
     fields.end();
-    List<Integer> carriedOut = at(branch);
-    for (int i = 0; i < carriedOut.size(); i++) {
-      int line = carriedOut.get(i);
+    List<Integer> executed = at(branch);
+    for (int i = 0; i < executed.size(); i++) {
+      int line = executed.get(i);
       responses.add(lines.get(line).call().route(), reply(line, done.results().get(i), index));
     }
     return responses.reply();

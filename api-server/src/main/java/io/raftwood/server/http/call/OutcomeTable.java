@@ -106,14 +106,14 @@ public final class OutcomeTable {
   }
 
   private static List<Map<Outcome, OutcomeRow>> targets(
-      String words,
+      String text,
       Map<OutcomeGroup, Map<Outcome, OutcomeRow>> named,
       Map<Outcome, OutcomeRow> others) {
-    if (words.equals("*")) {
+    if (text.equals("*")) {
       return List.of(others);
     }
     List<Map<Outcome, OutcomeRow>> targets = new ArrayList<>();
-    Arrays.stream(words.split(","))
+    Arrays.stream(text.split(","))
         .forEach(endpoints -> targets.add(named.get(OutcomeGroup.valueOf(constant(endpoints)))));
     return targets;
   }

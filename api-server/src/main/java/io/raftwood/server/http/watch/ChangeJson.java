@@ -65,7 +65,7 @@ final class ChangeJson {
     boolean removes = REMOVALS.contains(event.name());
     out.raw(removes ? DEL : PUT).raw(ascii(name(ChangeKind.OBJECT)));
     out.raw(KEY).raw(base64(event.key()));
-    out.raw(TYPE).raw(ascii(ObjectType.of(event.type()).map(ObjectType::word).orElse("string")));
+    out.raw(TYPE).raw(ascii(ObjectType.of(event.type()).map(ObjectType::token).orElse("string")));
     out.raw(EVENT).raw(ascii(event.name().text()));
     if (removes) {
       out.raw(WHY).raw(ascii(event.name() == EventName.EXPIRED ? "expired" : "deleted"));

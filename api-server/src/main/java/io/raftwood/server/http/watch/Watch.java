@@ -179,11 +179,11 @@ final class Watch implements LongRequestListener {
   }
 
   /** Schedules a retry. The first response follows a probe within milliseconds, not a tick. */
-  private void rest(WatchScan.Rest rest, boolean putOff) {
+  private void rest(WatchScan.Rest rest, boolean enqueue) {
     if (rest == WatchScan.Rest.SOON) {
       soon();
     } else if (rest == WatchScan.Rest.CROWDED
-        || rest == WatchScan.Rest.NOTHING && putOff && !begun) {
+        || rest == WatchScan.Rest.NOTHING && enqueue && !begun) {
       pause();
     }
   }

@@ -53,7 +53,7 @@ public final class ClientCommands {
   }
 
   private static Reply setName(Session session, List<Bytes> arguments) {
-    session.call(checkedName(arguments.get(2)));
+    session.rename(checkedName(arguments.get(2)));
     return OK;
   }
 

@@ -93,8 +93,8 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
     };
   }
 
-  private static Predicate<Session> skipping(String reply, Session caller) {
-    return switch (reply) {
+  private static Predicate<Session> skipping(String value, Session caller) {
+    return switch (value) {
       case "yes" -> each -> each.id() != caller.id();
       case "no" -> each -> true;
       default -> throw LocalCommand.refused("syntax error");

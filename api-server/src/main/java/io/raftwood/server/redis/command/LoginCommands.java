@@ -131,7 +131,7 @@ public final class LoginCommands {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
       return out -> out.reply(refusal);
     }
-    greeting.name().ifPresent(session::call);
+    greeting.name().ifPresent(session::rename);
     session.speak(greeting.version());
     return out -> {
       out.use(greeting.version());

@@ -47,7 +47,7 @@ public final class TransactionCommands {
     TransactionCommands commands = new TransactionCommands(caller, statistics);
     return List.of(
         LocalCommand.of("multi", 1, TransactionCommands::begin).within(Within.AT_ONCE),
-        new LocalCommand(LocalCommand.form("exec", 1), false, commands::carryOut)
+        new LocalCommand(LocalCommand.form("exec", 1), false, commands::execute)
             .within(Within.AT_ONCE),
         LocalCommand.of("discard", 1, TransactionCommands::discard).within(Within.AT_ONCE),
         new LocalCommand(new CommandSignature("watch", -2, false, 1, -1, 1), false, commands::watch)
@@ -114,7 +114,7 @@ public final class TransactionCommands {
     return RedisReply.OK;
   }
 
-  private CompletableFuture<Reply> carryOut(Session session, List<Bytes> arguments) {
+  private CompletableFuture<Reply> execute(Session session, List<Bytes> arguments) {
     OpenTransaction.Ended ended = end(session, "EXEC");
     if (ended.refused()) {
       throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");

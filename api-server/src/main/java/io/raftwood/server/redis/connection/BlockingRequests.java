@@ -75,21 +75,21 @@ public final class BlockingRequests {
   }
 
   /** The call has ended; {@code write} gives its reply to the writer. */
-  void end(Optional<BlockingReply> response, Consumer<RedisReply> write) {
+  void end(Optional<BlockingReply> result, Consumer<RedisReply> write) {
     waiting = Optional.empty();
     session.blockedIn(Optional.empty());
     waitEndNanos =
-        OptionalLong.of(response.map(BlockingReply::waitEndNanos).orElseGet(System::nanoTime));
-    if (response.isEmpty()) {
+        OptionalLong.of(result.map(BlockingReply::waitEndNanos).orElseGet(System::nanoTime));
+    if (result.isEmpty()) {
       return;
     }
     if (session.transaction().watchesAbsence()
-        && response.get().reply().filter(reply -> !reply.equals(RedisReply.NO_ARRAY)).isPresent()) {
+        && result.get().reply().filter(reply -> !reply.equals(RedisReply.NO_ARRAY)).isPresent()) {
       // The pop may have emptied a watched key that was created after WATCH.
       session.transaction().noteChange();
     }
-    response.get().reply().ifPresentOrElse(write, session::end);
-    response.get().receipt().ifPresent(this::keep);
+    result.get().reply().ifPresentOrElse(write, session::end);
+    result.get().receipt().ifPresent(this::keep);
   }
 
   private void keep(BlockingReply.Receipt receipt) {

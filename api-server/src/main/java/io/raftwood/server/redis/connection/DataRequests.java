@@ -124,10 +124,10 @@ final class DataRequests {
     }
   }
 
-  private void replyBlocked(ParsedRequest call, CompletableFuture<BlockingReply> response) {
-    Optional<Throwable> failure = failure(response);
+  private void replyBlocked(ParsedRequest call, CompletableFuture<BlockingReply> result) {
+    Optional<Throwable> failure = failure(result);
     blocking.end(
-        failure.isPresent() ? Optional.empty() : Optional.of(response.join()),
+        failure.isPresent() ? Optional.empty() : Optional.of(result.join()),
         reply -> sender.send(call, reply));
     failure.ifPresent(cause -> sender.fail(call, cause));
   }

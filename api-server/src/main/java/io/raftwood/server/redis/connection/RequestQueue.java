@@ -98,7 +98,7 @@ public final class RequestQueue {
       if (data.isSuspended()) {
         data.resume();
       } else {
-        carryOut(waiting.take());
+        execute(waiting.take());
       }
     }
   }
@@ -112,7 +112,7 @@ public final class RequestQueue {
     return blocking;
   }
 
-  private void carryOut(ParsedRequest call) {
+  private void execute(ParsedRequest call) {
     try {
       SubscribeCommands.requireAllowed(session, call);
       begin(
@@ -131,7 +131,7 @@ public final class RequestQueue {
     if (session.transaction().isOpen() && !session.user().isAdmitted()) {
       runLoggedOut(call);
     } else if (session.transaction().isOpen() && !call.isAtOnce()) {
-      putOff(call);
+      enqueue(call);
     } else if (call.refusal().isPresent()) {
       sender.send(call, call.refusal().get());
     } else if (call.own().isPresent()) {
@@ -162,7 +162,7 @@ public final class RequestQueue {
   }
 
   /** Queues {@code call} for {@code EXEC}; the transaction takes over its memory. */
-  private void putOff(ParsedRequest call) {
+  private void enqueue(ParsedRequest call) {
     Optional<RedisReply.Error> refusal = session.transaction().add(call, session.user());
     if (refusal.isPresent()) {
       sender.send(call, refusal.get());

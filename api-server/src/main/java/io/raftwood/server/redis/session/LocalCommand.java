@@ -20,7 +20,7 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
   /** How a command is treated inside a transaction. */
   public enum Within {
     /** Queued, and executed by {@code EXEC}. The command must complete synchronously. */
-    PUT_OFF,
+    QUEUED,
     /** Executed at once. */
     AT_ONCE,
     /** Rejected, which aborts the transaction. */
@@ -29,7 +29,7 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
 
   /** A command that is queued inside a transaction. */
   public LocalCommand(CommandSignature form, boolean open, Body body) {
-    this(form, open, Within.PUT_OFF, body);
+    this(form, open, Within.QUEUED, body);
   }
 
   /** A command's implementation. */

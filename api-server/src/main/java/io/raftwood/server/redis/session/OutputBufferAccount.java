@@ -28,13 +28,13 @@ public final class OutputBufferAccount {
           "TRYAGAIN", "overloaded, nothing was done: clients have too many large replies to read");
 
   private final ReplyWriter replies;
-  private final ByteBudget responses;
+  private final ByteBudget budget;
   private long counted;
   private boolean closed;
 
-  public OutputBufferAccount(ReplyWriter replies, ByteBudget responses) {
+  public OutputBufferAccount(ReplyWriter replies, ByteBudget budget) {
     this.replies = replies;
-    this.responses = responses;
+    this.budget = budget;
   }
 
   /** Returns the {@code reply} of a read if it fits into the budget, otherwise an error. */
@@ -102,23 +102,23 @@ public final class OutputBufferAccount {
   public boolean leavesCapacity(int share) {
     count();
     long bytes = replies.held();
-    return bytes <= Math.min(ALWAYS_BYTES, share) || bytes <= BYTES_MAX && responses.isHalfFree();
+    return bytes <= Math.min(ALWAYS_BYTES, share) || bytes <= BYTES_MAX && budget.isHalfFree();
   }
 
   /** Updates the account; called after replies were buffered or sent. */
   public void count() {
     long bytes = closed || replies.held() <= FREE_BYTES ? 0 : replies.held();
     if (bytes > counted) {
-      responses.acquire(bytes - counted);
+      budget.acquire(bytes - counted);
     } else if (bytes < counted) {
-      responses.release(counted - bytes);
+      budget.release(counted - bytes);
     }
     counted = bytes;
   }
 
   /** Whether the budget is overdrawn, and this client has more than its {@code share} unread. */
   public boolean isTooMuch(int share) {
-    return counted > Math.min(ALWAYS_BYTES, share) && responses.isOverdrawn();
+    return counted > Math.min(ALWAYS_BYTES, share) && budget.isOverdrawn();
   }
 
   public void close() {

@@ -100,7 +100,7 @@ public final class Session {
     return names.connection();
   }
 
-  public void call(String newName) {
+  public void rename(String newName) {
     names = new Names(newName, library(), libraryVersion());
   }
 
@@ -156,8 +156,8 @@ public final class Session {
     return blockedCall;
   }
 
-  public void blockedIn(Optional<BlockedCall> call) {
-    blockedCall = call;
+  public void blockedIn(Optional<BlockedCall> rename) {
+    blockedCall = rename;
   }
 
   /** Whether that request is currently blocked; from any thread. */
@@ -171,7 +171,7 @@ public final class Session {
     subscriptions.clear();
     user.forget();
     noteUser();
-    call("");
+    rename("");
     database = 0;
     protocol = ReplyWriter.FIRST_VERSION;
   }

@@ -56,7 +56,7 @@ public record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudg
     return isOfAnySize(command)
         ? store
             .execute(brief(command), options)
-            .thenCompose(response -> replyOf(command, response, options))
+            .thenCompose(result -> replyOf(command, result, options))
         : store.execute(command, options);
   }
 

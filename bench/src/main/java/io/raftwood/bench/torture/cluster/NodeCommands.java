@@ -27,8 +27,8 @@ record NodeCommands(
   private List<String> arguments(int node, List<String> flags, List<String> what) {
     List<String> arguments = new ArrayList<>(what);
     arguments.addAll(List.of("--config", nodes.get(node).config().toString()));
-    List<String> argv = new ArrayList<>(network.enter(node));
-    argv.addAll(program.arguments(flags, arguments));
-    return argv;
+    List<String> extra = new ArrayList<>(network.enter(node));
+    extra.addAll(program.arguments(flags, arguments));
+    return extra;
   }
 }

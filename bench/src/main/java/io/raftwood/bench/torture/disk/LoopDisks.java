@@ -191,8 +191,8 @@ final class LoopDisks implements Disks {
     mounted.remove((Integer) node);
   }
 
-  private static void run(String words, Path... paths) throws IOException {
-    List<String> all = new ArrayList<>(List.of(words.split(" ")));
+  private static void run(String commandLine, Path... paths) throws IOException {
+    List<String> all = new ArrayList<>(List.of(commandLine.split(" ")));
     for (Path path : paths) {
       all.add(path.toString());
     }

@@ -31,7 +31,7 @@ public enum StoppedNodeFiles {
   }
 
   /** The name in reports. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT);
   }
 

@@ -43,10 +43,10 @@ final class DamageFaults {
   /** Corrupts one node's files; returns what was done, and the result. */
   static String strike(FaultContext strike, Damage damage) throws IOException {
     strike.awaitWhole();
-    return new DamageFaults(strike).carryOut(damage);
+    return new DamageFaults(strike).execute(damage);
   }
 
-  private String carryOut(Damage damage) throws IOException {
+  private String execute(Damage damage) throws IOException {
     // So that there is something to damage.
     Waits.until(SNAPSHOT_LIMIT, this::takeSnapshot);
     cluster.processes().kill(victim);

@@ -16,7 +16,7 @@ final class FaultActions {
    * @return its target, for reports
    * @throws FaultNotDoneException if it has no possible target
    */
-  static String carryOut(FaultKind kind, FaultContext strike, Duration runTime) throws IOException {
+  static String execute(FaultKind kind, FaultContext strike, Duration runTime) throws IOException {
     return switch (kind.means()) {
       case PROCESSES -> process(kind, strike, runTime);
       case REQUESTS -> requests(kind, strike);

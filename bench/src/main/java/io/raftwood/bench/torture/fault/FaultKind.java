@@ -146,7 +146,7 @@ public enum FaultKind {
   }
 
   /** The name on the command line: lower case with dashes. */
-  public String word() {
+  public String token() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
@@ -157,7 +157,7 @@ public enum FaultKind {
    */
   public static FaultKind named(String word) {
     return Arrays.stream(values())
-        .filter(kind -> kind.word().equals(word))
+        .filter(kind -> kind.token().equals(word))
         .findFirst()
         .orElseThrow(
             () ->
@@ -166,7 +166,7 @@ public enum FaultKind {
                         + word
                         + "' is not a fault; there are "
                         + Arrays.stream(values())
-                            .map(FaultKind::word)
+                            .map(FaultKind::token)
                             .collect(Collectors.joining(", "))));
   }
 }

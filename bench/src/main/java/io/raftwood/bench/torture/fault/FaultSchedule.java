@@ -114,8 +114,8 @@ public final class FaultSchedule {
   private void run(FaultKind kind, FaultContext strike, Duration time) throws IOException {
     long start = timeline.now();
     try {
-      String whom = FaultActions.carryOut(kind, strike, time);
-      timeline.fault(kind.word(), whom, start);
+      String whom = FaultActions.execute(kind, strike, time);
+      timeline.fault(kind.token(), whom, start);
       notDone.remove(kind);
     } catch (FaultNotDoneException e) {
       notDone.put(kind, e.getMessage());

@@ -65,6 +65,6 @@ public final class PowerCuts {
       cluster.processes().launch(node);
     }
     timeline.fault(
-        FaultKind.POWER_CUT.word(), "all, after " + timeline.responded() + " answers", start);
+        FaultKind.POWER_CUT.token(), "all, after " + timeline.responded() + " answers", start);
   }
 }

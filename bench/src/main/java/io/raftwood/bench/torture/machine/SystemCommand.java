@@ -48,8 +48,8 @@ public final class SystemCommand {
   }
 
   /** Runs a command whose arguments are separated by spaces; returns its output. */
-  public static String run(String words) throws IOException {
-    return run(List.of(words.split(" ")), "");
+  public static String run(String commandLine) throws IOException {
+    return run(List.of(commandLine.split(" ")), "");
   }
 
   /**

@@ -140,8 +140,8 @@ final class NamespaceNetwork implements Network {
     return prefix + "-n" + (node + 1);
   }
 
-  private static void ip(String namespace, String words) throws IOException {
-    SystemCommand.run("ip -n " + namespace + " " + words);
+  private static void ip(String namespace, String commandLine) throws IOException {
+    SystemCommand.run("ip -n " + namespace + " " + commandLine);
   }
 
   private static String freeSubnet() throws IOException {

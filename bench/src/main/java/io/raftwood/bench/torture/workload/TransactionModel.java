@@ -66,12 +66,12 @@ final class TransactionModel {
         lines.add(call(branch));
       }
     }
-    return carryOut(lines);
+    return execute(lines);
   }
 
   /** Reads all keys. */
   Asked look() {
-    return carryOut(keys.stream().map(key -> JSONObject.of("then", "get", "key", key)).toList());
+    return execute(keys.stream().map(key -> JSONObject.of("then", "get", "key", key)).toList());
   }
 
   private JSONObject condition() {
@@ -98,7 +98,7 @@ final class TransactionModel {
     return JSONObject.of(word, call, "key", keys.get(random.nextInt(keys.size())));
   }
 
-  private Asked carryOut(List<JSONObject> lines) {
+  private Asked execute(List<JSONObject> lines) {
     String body = String.join("\n", lines.stream().map(JSONObject::toString).toList());
     int unmet = firstUnmet(lines);
     String branch = unmet == 0 ? "then" : "else";

@@ -9,8 +9,8 @@ class FaultKindTest {
   @Test
   void everyKindIsFoundByItsWord() {
     for (FaultKind kind : FaultKind.values()) {
-      assertThat(kind.word()).matches("[a-z-]+");
-      assertThat(FaultKind.named(kind.word())).isEqualTo(kind);
+      assertThat(kind.token()).matches("[a-z-]+");
+      assertThat(FaultKind.named(kind.token())).isEqualTo(kind);
     }
   }
 

@@ -67,7 +67,7 @@ final class StoredObjects {
       queued.add(call);
       return "+QUEUED\r\n";
     }
-    return now(() -> carryOut(call));
+    return now(() -> run(call));
   }
 
   private String execute() {
@@ -76,7 +76,7 @@ final class StoredObjects {
     queued.clear();
     open = false;
     watches = false;
-    return now(() -> changed ? NOTHING : list(all.stream().map(this::carryOut).toList()));
+    return now(() -> changed ? NOTHING : list(all.stream().map(this::run).toList()));
   }
 
   private String now(Supplier<String> work) {
@@ -93,7 +93,7 @@ final class StoredObjects {
     return refused ? "-TRYAGAIN overloaded, nothing was done\r\n" : "-ERR outcome unknown\r\n";
   }
 
-  private String carryOut(String call) {
+  private String run(String call) {
     String[] arguments = call.split(" ");
     String name = arguments[1];
     if (hidden.containsKey(name)) {

@@ -17,12 +17,12 @@ public final class AppendLimits extends RaftOptions {
   /** The slowest network rate that timeouts allow for. */
   private static final long BYTES_PER_MILLI = 1000;
 
-  private final AtomicLong bytesUnderWay = new AtomicLong();
+  private final AtomicLong bytesInFlight = new AtomicLong();
 
   /** JRaft asks anew before each message. */
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    return bytesUnderWay.get() > Math.min(BYTES_MAX, LogShare.bytes())
+    return bytesInFlight.get() > Math.min(BYTES_MAX, LogShare.bytes())
         ? 1
         : super.getMaxReplicatorInflightMsgs();
   }
@@ -49,11 +49,11 @@ public final class AppendLimits extends RaftOptions {
    *     flight
    */
   public long sending(long bytes) {
-    return bytesUnderWay.addAndGet(bytes) / BYTES_PER_MILLI;
+    return bytesInFlight.addAndGet(bytes) / BYTES_PER_MILLI;
   }
 
   /** Entries of so many bytes got their reply, or failed. */
   public void sent(long bytes) {
-    bytesUnderWay.addAndGet(-bytes);
+    bytesInFlight.addAndGet(-bytes);
   }
 }

@@ -38,14 +38,14 @@ final class IdleCheck implements HeartbeatTrigger {
     connection.addInvokeFuture(
         new DefaultInvokeFuture(
             question.getId(),
-            new Answered(unanswered),
+            new ResponseListener(unanswered),
             null,
             RpcProtocolV2.PROTOCOL_CODE,
             commands));
     context.writeAndFlush(question);
   }
 
-  private record Answered(Attribute<Integer> unanswered) implements InvokeCallbackListener {
+  private record ResponseListener(Attribute<Integer> unanswered) implements InvokeCallbackListener {
     @Override
     public void onResponse(InvokeFuture question) {
       try {

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 final class InlineResponses extends RpcResponseProcessor {
   @Override
   public void process(RemotingContext context, RemotingCommand reply, ExecutorService pool) {
-    SilentConnections.broken(context.getChannelContext().channel());
+    SilentConnections.replied(context.getChannelContext().channel());
     doProcess(context, reply);
   }
 }

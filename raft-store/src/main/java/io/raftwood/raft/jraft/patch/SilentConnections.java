@@ -39,7 +39,7 @@ final class SilentConnections {
   }
 
   /** A reply arrived on {@code channel}. */
-  static void broken(Channel channel) {
+  static void replied(Channel channel) {
     SilentConnections silence = channel.attr(KEY).get();
     if (silence != null) {
       silence.replyOwed = false;

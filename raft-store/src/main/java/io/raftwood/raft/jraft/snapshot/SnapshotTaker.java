@@ -115,32 +115,32 @@ public final class SnapshotTaker {
    * told how it went, by any thread: {@link RaftError#EBUSY} says that another one is in progress,
    * or that a tablet is being replaced.
    */
-  public void take(Cleanup effort, Closure done) {
+  public void take(Cleanup workLimit, Closure done) {
     onFlushed(
         done,
         present -> {
-          if (isReclaimDue(present, effort)) {
-            Executor thread = effort == Cleanup.PROMPT ? threads.prompt() : threads.reclaims();
-            on(thread, done, same -> reclaim(same, effort, done));
+          if (isReclaimDue(present, workLimit)) {
+            Executor thread = workLimit == Cleanup.PROMPT ? threads.prompt() : threads.reclaims();
+            on(thread, done, same -> reclaim(same, workLimit, done));
           } else {
-            snapshot(effort, done);
+            snapshot(workLimit, done);
           }
         });
   }
 
   /** Begins a snapshot that waits for no compaction; the waste that it finds is left for later. */
-  public void takeAtOnce(Cleanup effort, Closure done) {
+  public void takeAtOnce(Cleanup workLimit, Closure done) {
     onFlushed(
         done,
         present -> {
-          wasteful = effort.pays(present.uselessBytes(), present.figures().diskBytes());
+          wasteful = workLimit.pays(present.uselessBytes(), present.figures().diskBytes());
           snapshot(Cleanup.NONE, done);
         });
   }
 
   /** Begins to write what the tablet has in memory, and to look for waste; does not block. */
-  public void flush(Cleanup effort) {
-    onFlushed(status -> {}, present -> look(present, effort));
+  public void flush(Cleanup workLimit) {
+    onFlushed(status -> {}, present -> look(present, workLimit));
   }
 
   /** Whether a snapshot would free so much that it should be taken for that. */
@@ -153,35 +153,35 @@ public final class SnapshotTaker {
     return unfinished;
   }
 
-  private boolean isReclaimDue(Tablet present, Cleanup effort) {
-    if (effort == Cleanup.NONE) {
+  private boolean isReclaimDue(Tablet present, Cleanup workLimit) {
+    if (workLimit == Cleanup.NONE) {
       return false;
     }
     long useless = present.uselessBytes();
     long disk = present.figures().diskBytes();
-    boolean pays = unfinished || effort.pays(useless, disk);
-    wasteful = pays && effort == Cleanup.PROMPT && disk - useless > PROMPT_BYTES_MAX;
+    boolean pays = unfinished || workLimit.pays(useless, disk);
+    wasteful = pays && workLimit == Cleanup.PROMPT && disk - useless > PROMPT_BYTES_MAX;
     return pays && !wasteful;
   }
 
-  private void reclaim(Tablet present, Cleanup effort, Closure done) {
+  private void reclaim(Tablet present, Cleanup workLimit, Closure done) {
     synchronized (this) {
-      if (effort == Cleanup.COMPLETE) {
+      if (workLimit == Cleanup.COMPLETE) {
         present.demandFullReclaim();
       }
       Reclaim result;
       do {
         result = present.freeUseless();
-      } while (result == Reclaim.ADVANCED && effort == Cleanup.PROMPT);
+      } while (result == Reclaim.ADVANCED && workLimit == Cleanup.PROMPT);
       unfinished = result != Reclaim.DONE;
       // An estimate during the step has counted files that the snapshot is about to release.
       wasteful = false;
     }
-    snapshot(effort, done);
+    snapshot(workLimit, done);
   }
 
-  private void snapshot(Cleanup effort, Closure done) {
-    if (effort != Cleanup.PROMPT && isHeld()) {
+  private void snapshot(Cleanup workLimit, Closure done) {
+    if (workLimit != Cleanup.PROMPT && isHeld()) {
       done.run(new Status(RaftError.EBUSY, "the replica is being audited"));
     } else {
       node.accept(done);
@@ -189,11 +189,11 @@ public final class SnapshotTaker {
   }
 
   /** The last snapshot also keeps files that RocksDB has replaced by smaller ones by itself. */
-  private void look(Tablet present, Cleanup effort) {
+  private void look(Tablet present, Cleanup workLimit) {
     long disk = present.figures().diskBytes();
     long stored = storedBytes.getAsLong();
     long useless = present.uselessBytes() + Math.max(0, stored - disk);
-    wasteful = effort.pays(useless, Math.max(disk, stored));
+    wasteful = workLimit.pays(useless, Math.max(disk, stored));
   }
 
   private void onFlushed(Closure failed, Consumer<Tablet> work) {

@@ -31,7 +31,7 @@ public record FoundNames(QueryContext context) {
 
     /** The Redis type name. The key must exist. */
     public String type() {
-      return object.map(found -> found.type().word()).orElse("string");
+      return object.map(found -> found.type().token()).orElse("string");
     }
 
     /** The expiry in replicated time; 0 = never. The key must exist. */

@@ -62,7 +62,7 @@ public record StoredNames(ApplyContext context) {
   }
 
   /** The limit on stored data that the command may read and copy. */
-  public WorkLimit effort() {
+  public WorkLimit workLimit() {
     return WorkLimit.of(context);
   }
 

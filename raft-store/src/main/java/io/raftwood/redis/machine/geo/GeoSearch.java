@@ -39,7 +39,7 @@ final class GeoSearch {
     this.query = query;
     this.limit =
         query.destination().isPresent()
-            ? context.stored().effort()
+            ? context.stored().workLimit()
             : WorkLimit.whole(context.found().context());
     this.order = order(query);
     this.kept = new PriorityQueue<>(order.reversed());

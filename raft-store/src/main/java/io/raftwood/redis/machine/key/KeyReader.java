@@ -173,14 +173,14 @@ public record KeyReader(QueryContext context) implements RedisRead.Handler<Redis
     return reply(query.read(), WorkLimit.brief(context));
   }
 
-  private RedisReply reply(RedisRead.OfObjects query, WorkLimit effort) {
+  private RedisReply reply(RedisRead.OfObjects query, WorkLimit workLimit) {
     if (query instanceof ObjectRead read) {
-      return read.dispatch(new ObjectReader(names(), effort));
+      return read.dispatch(new ObjectReader(names(), workLimit));
     }
     if (query instanceof SortedSetRead read) {
-      return read.dispatch(new SortedSetReader(names(), effort));
+      return read.dispatch(new SortedSetReader(names(), workLimit));
     }
-    throw new IllegalArgumentException("nobody answers " + query);
+    throw new IllegalArgumentException("no handler for " + query);
   }
 
   private static String encoding(FoundKey found) {

@@ -287,7 +287,7 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
     if (command instanceof SortedSetWrite write) {
       return write.dispatch(new SortedSetWriter(new StoredNames(context)));
     }
-    throw new IllegalArgumentException("nobody carries out " + command);
+    throw new IllegalArgumentException("no handler for " + command);
   }
 
   /** The new expiry, given the {@code present} one: 0 = never, {@link #OVER} = already passed. */

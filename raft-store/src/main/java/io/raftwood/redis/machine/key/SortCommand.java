@@ -119,7 +119,7 @@ public final class SortCommand {
             replies.stream()
                 .map(reply -> reply instanceof RedisReply.Bulk bulk ? bulk.value() : Bytes.EMPTY)
                 .toList());
-    values.forEach(context.stored().effort()::take);
+    values.forEach(context.stored().workLimit()::take);
     Bytes key = destination.orElseThrow();
     if (values.isEmpty()) {
       context.execute(new RedisWrite.Delete(List.of(key)));

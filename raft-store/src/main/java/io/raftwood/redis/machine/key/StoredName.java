@@ -130,7 +130,7 @@ final class StoredName {
   }
 
   private void copyRows(FoundObject from, StoredObject target) {
-    WorkLimit effort = WorkLimit.of(context);
+    WorkLimit workLimit = WorkLimit.of(context);
     int[] rows = {0};
     target.copy(
         from,
@@ -138,22 +138,22 @@ final class StoredName {
           if (++rows[0] > RedisLimits.KEYS_MAX) {
             throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
           }
-          effort.take(rowKey);
-          effort.take(value);
+          workLimit.take(rowKey);
+          workLimit.take(value);
         });
   }
 
   /** All elements are written again, so there is a bound. */
   private void copy(FoundObject from, ApplyContext into, Bytes to) {
     List<RandomElements.Element> copied = new ArrayList<>();
-    WorkLimit effort = WorkLimit.of(context);
+    WorkLimit workLimit = WorkLimit.of(context);
     try (Elements elements = from.all()) {
       while (elements.next()) {
         if (copied.size() == RedisLimits.KEYS_MAX) {
           throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
         }
-        effort.take(elements.name());
-        effort.take(elements.value());
+        workLimit.take(elements.name());
+        workLimit.take(elements.value());
         copied.add(new RandomElements.Element(elements.name(), elements.value()));
       }
     }

@@ -45,11 +45,11 @@ public final class ListEdits {
   private static final int ROWS_MAX = RedisLimits.KEYS_MAX;
 
   private final CommandContext context;
-  private final WorkLimit effort;
+  private final WorkLimit workLimit;
 
   private ListEdits(CommandContext context) {
     this.context = context;
-    this.effort = context.stored().effort().refusing(LimitErrors.ELEMENTS_MOVED);
+    this.workLimit = context.stored().workLimit().refusing(LimitErrors.ELEMENTS_MOVED);
   }
 
   private RedisReply set(Arguments arguments) {
@@ -91,7 +91,7 @@ public final class ListEdits {
     if (moved > ROWS_MAX) {
       return LimitErrors.ELEMENTS_MOVED;
     }
-    List<Bytes> values = ListReads.values(found.walk(end, 0, moved), effort);
+    List<Bytes> values = ListReads.values(found.walk(end, 0, moved), workLimit);
     values.add(value);
     replaceEnd(list, end, moved, values);
     list.object().save(EventName.LINSERT);
@@ -142,7 +142,7 @@ public final class ListEdits {
     try (walk) {
       while (walk.next()) {
         boolean stays = Collections.binarySearch(removed, walk.index()) < 0;
-        effort.take(stays ? walk.value() : Bytes.EMPTY);
+        workLimit.take(stays ? walk.value() : Bytes.EMPTY);
         if (stays) {
           kept.add(walk.value());
         }
@@ -196,13 +196,13 @@ public final class ListEdits {
       for (long i = kept; i < size; i++) {
         // Removed rows are not read, so the view does not charge for them.
         context.account().row(0, 0);
-        effort.take(Bytes.EMPTY);
+        workLimit.take(Bytes.EMPTY);
       }
       list.remove(LEFT, first);
       list.remove(RIGHT, size - first - kept);
     } else if (kept <= ROWS_MAX) {
       FoundList.Walk rest = list.found().orElseThrow().walk(LEFT, first, kept);
-      list.replace(ListReads.values(rest, effort.refusing(LimitErrors.LIST_TRIM)));
+      list.replace(ListReads.values(rest, workLimit.refusing(LimitErrors.LIST_TRIM)));
     } else {
       return LimitErrors.LIST_TRIM;
     }

@@ -27,12 +27,12 @@ public final class ListReads {
 
   private ListReads() {}
 
-  /** The elements of a walk, at the expense of {@code effort}. */
-  public static List<Bytes> values(FoundList.Walk walk, WorkLimit effort) {
+  /** The elements of a walk, at the expense of {@code workLimit}. */
+  public static List<Bytes> values(FoundList.Walk walk, WorkLimit workLimit) {
     List<Bytes> values = new ArrayList<>();
     try (walk) {
       while (walk.next()) {
-        effort.take(walk.value());
+        workLimit.take(walk.value());
         values.add(walk.value());
       }
     }
@@ -53,7 +53,7 @@ public final class ListReads {
     return context.found().object(key, ObjectType.LIST).map(FoundList::new);
   }
 
-  private static WorkLimit effort(CommandContext context) {
+  private static WorkLimit workLimit(CommandContext context) {
     return WorkLimit.whole(context.found().context()).refusing(LimitErrors.LIST_REPLY);
   }
 
@@ -77,7 +77,7 @@ public final class ListReads {
         find(context, key)
             .map(
                 list -> list.walk(ListEnd.LEFT, range.first(list.size()), range.count(list.size())))
-            .map(walk -> values(walk, effort(context)))
+            .map(walk -> values(walk, workLimit(context)))
             .orElse(List.of()));
   }
 
@@ -85,7 +85,7 @@ public final class ListReads {
     Bytes key = arguments.key();
     Search search = Search.read(arguments);
     List<RedisReply> indexes =
-        find(context, key).map(list -> search.in(list, effort(context))).orElse(List.of());
+        find(context, key).map(list -> search.in(list, workLimit(context))).orElse(List.of());
     if (search.count().isPresent()) {
       return new RedisReply.Array(indexes);
     }
@@ -133,16 +133,16 @@ public final class ListReads {
       return rank;
     }
 
-    List<RedisReply> in(FoundList list, WorkLimit effort) {
+    List<RedisReply> in(FoundList list, WorkLimit workLimit) {
       long wanted = count.orElse(1) == 0 ? Long.MAX_VALUE : count.orElse(1);
       long length = compared == 0 ? list.size() : Math.min(compared, list.size());
       long matches = 0;
       List<RedisReply> indexes = new ArrayList<>();
       try (FoundList.Walk walk = list.walk(rank < 0 ? ListEnd.RIGHT : ListEnd.LEFT, 0, length)) {
         while (indexes.size() < wanted && walk.next()) {
-          effort.look();
+          workLimit.look();
           if (walk.value().equals(element) && ++matches >= Math.abs(rank)) {
-            effort.take(Bytes.EMPTY);
+            workLimit.take(Bytes.EMPTY);
             indexes.add(new RedisReply.Number(walk.index()));
           }
         }

@@ -65,9 +65,9 @@ public final class QueueCommands {
               return new RedisReply.Number(pushes ? push(list, end, arguments.rest()) : 0);
             })
         .withKeys(
-            argv -> {
-              ListArguments.elements(argv.subList(2, argv.size()));
-              return List.of(Arguments.key(argv.get(1)));
+            rest -> {
+              ListArguments.elements(rest.subList(2, rest.size()));
+              return List.of(Arguments.key(rest.get(1)));
             });
   }
 
@@ -104,7 +104,7 @@ public final class QueueCommands {
     FoundList found = list.found().orElseThrow();
     List<Bytes> values =
         ListReads.values(
-            found.walk(end, 0, taken), names.effort().refusing(LimitErrors.ELEMENTS_POPPED));
+            found.walk(end, 0, taken), names.workLimit().refusing(LimitErrors.ELEMENTS_POPPED));
     list.remove(end, taken);
     list.object().save(popped(end));
     return values;
@@ -119,7 +119,7 @@ public final class QueueCommands {
     }
     StoredList target = source.equals(destination) ? list : names.list(destination);
     Bytes value = list.found().orElseThrow().get(from == LEFT ? 0 : list.size() - 1);
-    names.effort().take(value);
+    names.workLimit().take(value);
     list.remove(from, 1);
     push(target, to, List.of(value));
     list.object().save(popped(from));

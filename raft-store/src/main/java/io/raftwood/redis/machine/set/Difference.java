@@ -17,7 +17,8 @@ import java.util.function.BiPredicate;
  *
  * @param others the sets to subtract; empty for a missing key
  */
-public record Difference(FoundObject first, List<Optional<FoundObject>> others, WorkLimit effort) {
+public record Difference(
+    FoundObject first, List<Optional<FoundObject>> others, WorkLimit workLimit) {
   private static final long CHUNK_BYTES = 8 << 20;
 
   /**
@@ -27,12 +28,12 @@ public record Difference(FoundObject first, List<Optional<FoundObject>> others, 
    */
   public boolean forEach(BiPredicate<Bytes, Bytes> taker) {
     // Earlier builds look up one member after another.
-    long chunkBytes = effort.isLegacy() ? 0 : CHUNK_BYTES;
+    long chunkBytes = workLimit.isLegacy() ? 0 : CHUNK_BYTES;
     Map<Bytes, Bytes> chunk = new LinkedHashMap<>();
     long bytes = 0;
     try (Elements members = first.all()) {
       while (members.next()) {
-        effort.look();
+        workLimit.look();
         Bytes member = members.name();
         chunk.put(member, members.value());
         bytes += member.length() + RedisLimits.REPLY_OVERHEAD;
@@ -64,14 +65,14 @@ public record Difference(FoundObject first, List<Optional<FoundObject>> others, 
     }
     try (Elements members = other.get().all()) {
       while (members.next()) {
-        effort.look();
+        workLimit.look();
         chunk.remove(members.name());
       }
     }
   }
 
   private boolean has(Optional<FoundObject> set, Bytes member) {
-    effort.look();
+    workLimit.look();
     return set.isPresent() && set.get().has(member);
   }
 }

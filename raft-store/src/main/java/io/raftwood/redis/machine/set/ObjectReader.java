@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates one {@link ObjectRead}. Its context has a view of one moment. */
-public record ObjectReader(FoundNames names, WorkLimit effort)
+public record ObjectReader(FoundNames names, WorkLimit workLimit)
     implements ObjectRead.Handler<RedisReply> {
   private static final RedisReply END = new RedisReply.Bulk(Bytes.utf8("0"));
 
@@ -37,9 +37,9 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
     Optional<FoundObject> hash = names.object(query.key(), ObjectType.HASH);
     List<RedisReply> values = new ArrayList<>(query.fields().size());
     for (Bytes field : query.fields()) {
-      effort.look();
+      workLimit.look();
       Optional<Bytes> value = hash.flatMap(found -> found.get(field));
-      values.add(value.map(effort::reply).orElse(RedisReply.NIL));
+      values.add(value.map(workLimit::reply).orElse(RedisReply.NIL));
     }
     return query.together() ? new RedisReply.Array(values) : values.get(0);
   }
@@ -49,7 +49,7 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
     Optional<FoundObject> object = names.object(query.key(), query.type());
     List<RedisReply> replies = new ArrayList<>(query.elements().size());
     for (Bytes element : query.elements()) {
-      effort.look();
+      workLimit.look();
       boolean there = object.filter(found -> found.has(element)).isPresent();
       replies.add(new RedisReply.Number(there ? 1 : 0));
     }
@@ -79,12 +79,12 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
     if (object.isPresent()) {
       try (Elements elements = object.get().all()) {
         while (elements.next()) {
-          effort.look();
+          workLimit.look();
           if (query.part() != ObjectRead.Part.VALUE) {
-            parts.add(effort.reply(elements.name()));
+            parts.add(workLimit.reply(elements.name()));
           }
           if (query.part() != ObjectRead.Part.NAME) {
-            parts.add(effort.reply(elements.value()));
+            parts.add(workLimit.reply(elements.value()));
           }
         }
       }
@@ -102,14 +102,14 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
     Optional<FoundObject> object = names.object(query.key(), query.type());
     if (query.count().isEmpty()) {
       return object
-          .map(found -> new RandomElements(found, query.seed(), effort).any(1).get(0).name())
+          .map(found -> new RandomElements(found, query.seed(), workLimit).any(1).get(0).name())
           .<RedisReply>map(RedisReply.Bulk::new)
           .orElse(RedisReply.NIL);
     }
     long count = query.count().get();
     List<RedisReply> parts = new ArrayList<>();
     if (object.isPresent()) {
-      RandomElements random = new RandomElements(object.get(), query.seed(), effort);
+      RandomElements random = new RandomElements(object.get(), query.seed(), workLimit);
       for (RandomElements.Element element :
           count < 0 ? random.any(-count) : random.different(count)) {
         parts.add(new RedisReply.Bulk(element.name()));
@@ -131,7 +131,7 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
 
   /** Scans show scores as text to all clients. */
   private RedisReply scanned(ObjectType type, Bytes value) {
-    return effort.reply(
+    return workLimit.reply(
         type == ObjectType.SORTED_SET
             ? Bytes.utf8(RedisDoubles.longText(ScoreValue.score(value)))
             : value);
@@ -159,17 +159,17 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
         Bytes value = elements.value();
         long length = name.length() + (long) value.length();
         boolean enough = looked >= wanted || bytes > 0 && bytes + length > SCANNED_BYTES_MAX;
-        boolean tired = read > SCAN_READ_BYTES_MAX && !effort.isLegacy();
+        boolean tired = read > SCAN_READ_BYTES_MAX && !workLimit.isLegacy();
         if ((enough || tired) && elements.place() != last) {
           next = new RedisReply.Bulk(Bytes.utf8(Long.toString(elements.place())));
           break;
         }
         last = elements.place();
         read += length;
-        effort.look();
-        if (effort.matches(pattern, name)) {
+        workLimit.look();
+        if (workLimit.matches(pattern, name)) {
           bytes += length;
-          parts.add(effort.reply(name));
+          parts.add(workLimit.reply(name));
           if (query.type() != ObjectType.SET) {
             parts.add(scanned(query.type(), value));
           }
@@ -182,15 +182,15 @@ public record ObjectReader(FoundNames names, WorkLimit effort)
   @Override
   public RedisReply combineSets(ObjectRead.CombineSets query) {
     List<RedisReply> members = new ArrayList<>();
-    new SetAlgebra(names, query.keys(), effort)
-        .forEach(query.operation(), member -> members.add(effort.reply(member)));
+    new SetAlgebra(names, query.keys(), workLimit)
+        .forEach(query.operation(), member -> members.add(workLimit.reply(member)));
     return new RedisReply.Shaped(Shape.SET, members);
   }
 
   @Override
   public RedisReply countCommon(ObjectRead.CountCommon query) {
     long[] count = {0};
-    new SetAlgebra(names, query.keys(), effort)
+    new SetAlgebra(names, query.keys(), workLimit)
         .forEach(SetOperation.INTERSECTION, member -> ++count[0] != query.limit());
     return new RedisReply.Number(count[0]);
   }

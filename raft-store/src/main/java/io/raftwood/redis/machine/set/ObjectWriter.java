@@ -145,7 +145,7 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
     List<Bytes> members =
         set
             .found()
-            .map(found -> new RandomElements(found, command.seed(), names.effort()))
+            .map(found -> new RandomElements(found, command.seed(), names.workLimit()))
             .map(random -> random.different(one ? 1 : command.count()))
             .orElse(List.of())
             .stream()
@@ -181,12 +181,12 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
   @Override
   public RedisReply storeSet(ObjectWrite.StoreSet command) {
     List<Bytes> members = new ArrayList<>();
-    WorkLimit effort = names.effort();
-    new SetAlgebra(names.found(), command.sets(), effort)
+    WorkLimit workLimit = names.workLimit();
+    new SetAlgebra(names.found(), command.sets(), workLimit)
         .forEach(
             command.operation(),
             member -> {
-              effort.take(member);
+              workLimit.take(member);
               members.add(member);
               return members.size() <= RedisLimits.KEYS_MAX;
             });

@@ -27,13 +27,13 @@ public final class RandomElements {
   private static final int WALKS_MAX = 1000;
 
   private final FoundObject object;
-  private final WorkLimit effort;
+  private final WorkLimit workLimit;
   private final SeededNumbers random;
 
   /** {@code object} must not be empty. */
-  RandomElements(FoundObject object, long seed, WorkLimit effort) {
+  RandomElements(FoundObject object, long seed, WorkLimit workLimit) {
     this.object = object;
-    this.effort = effort;
+    this.workLimit = workLimit;
     this.random = new SeededNumbers(seed);
   }
 
@@ -60,7 +60,7 @@ public final class RandomElements {
     List<Element> chosen = new ArrayList<>();
     try (Elements all = object.all()) {
       while (all.next()) {
-        effort.look();
+        workLimit.look();
         if (!left.containsKey(all.name())) {
           chosen.add(taken(all));
         }
@@ -105,7 +105,7 @@ public final class RandomElements {
     int left = passed;
     try (Elements elements = object.first(place, passed + end - taken.size())) {
       while (taken.size() < end && elements.next()) {
-        effort.look();
+        workLimit.look();
         if (left > 0) {
           left--;
         } else {
@@ -118,8 +118,8 @@ public final class RandomElements {
 
   private Element taken(Elements elements) {
     Element element = new Element(elements.name(), elements.value());
-    effort.take(element.name());
-    effort.take(element.value());
+    workLimit.take(element.name());
+    workLimit.take(element.value());
     return element;
   }
 }

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /** Union, intersection and difference of sets. A missing key is an empty set. For one call. */
 final class SetAlgebra {
   private final List<Optional<FoundObject>> sets = new ArrayList<>();
-  private final WorkLimit effort;
+  private final WorkLimit workLimit;
 
   /** Looks up the sets {@code names}; refuses keys of other types. */
-  SetAlgebra(FoundNames found, List<Bytes> names, WorkLimit effort) {
-    this.effort = effort;
+  SetAlgebra(FoundNames found, List<Bytes> names, WorkLimit workLimit) {
+    this.workLimit = workLimit;
     Map<Bytes, Optional<FoundObject>> known = new HashMap<>();
     for (Bytes name : names) {
       Optional<FoundObject> set = found.object(name, ObjectType.SET);
@@ -54,7 +54,7 @@ final class SetAlgebra {
     for (int i = 0; i < present.size() && more; i++) {
       FoundObject set = present.get(i).orElseThrow();
       more =
-          effort.isLegacy()
+          workLimit.isLegacy()
               ? subtract(set, present.subList(0, i), taker)
               : walk(set, taken::add, taker);
     }
@@ -77,19 +77,19 @@ final class SetAlgebra {
   private List<Optional<FoundObject>> present(int from) {
     Stream<Optional<FoundObject>> named = sets.stream().skip(from).filter(Optional::isPresent);
     // A set that is named again is the same object here, and changes no result.
-    return (effort.isLegacy() ? named : named.distinct()).toList();
+    return (workLimit.isLegacy() ? named : named.distinct()).toList();
   }
 
   /** The members of a set that none of the others has; whether more are wanted. */
   private boolean subtract(
       FoundObject set, List<Optional<FoundObject>> others, Predicate<Bytes> taker) {
-    return new Difference(set, others, effort).forEach((member, value) -> taker.test(member));
+    return new Difference(set, others, workLimit).forEach((member, value) -> taker.test(member));
   }
 
   private boolean walk(FoundObject set, Predicate<Bytes> wanted, Predicate<Bytes> taker) {
     try (Elements members = set.all()) {
       while (members.next()) {
-        effort.look();
+        workLimit.look();
         Bytes member = members.name();
         if (wanted.test(member) && !taker.test(member)) {
           return false;
@@ -100,7 +100,7 @@ final class SetAlgebra {
   }
 
   private boolean has(FoundObject set, Bytes member) {
-    effort.look();
+    workLimit.look();
     return set.has(member);
   }
 }

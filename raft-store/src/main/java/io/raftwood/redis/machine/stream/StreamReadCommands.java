@@ -68,9 +68,9 @@ public final class StreamReadCommands {
     for (int i = 0; i < after.size() && !replies.isFull(); i++) {
       Bytes key = read.keys().get(i);
       entries.clear();
-      boolean responses =
+      boolean included =
           read.reader().isPresent() ? readInGroup(key, after.get(i)) : readAlone(key, after.get(i));
-      if (responses) {
+      if (included) {
         streams.add(replies.name(key));
         streams.add(new RedisReply.Array(entries));
       }

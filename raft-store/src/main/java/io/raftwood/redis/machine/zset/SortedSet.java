@@ -21,10 +21,10 @@ public final class SortedSet {
 
   private final FoundObject object;
   private final ScoreOrder order;
-  private final WorkLimit effort;
+  private final WorkLimit workLimit;
 
-  public SortedSet(FoundObject object, WorkLimit effort) {
-    this.effort = effort;
+  public SortedSet(FoundObject object, WorkLimit workLimit) {
+    this.workLimit = workLimit;
     this.object = object;
     this.order = ScoreOrder.of(object);
   }
@@ -104,7 +104,7 @@ public final class SortedSet {
     }
     Bytes least = cut.behind() ? cut.member().get().concat(NEXT) : cut.member().get();
     double lowest = member(0, false).score();
-    return effort.isLegacy() || lowest == member(0, true).score()
+    return workLimit.isLegacy() || lowest == member(0, true).score()
         ? Optional.of(ScoreValue.of(lowest).concat(least))
         : search(least);
   }
@@ -157,10 +157,10 @@ public final class SortedSet {
     List<Scored> taken = new ArrayList<>();
     try (rest) {
       for (long passed = 0; taken.size() < limit && rest.next(); passed++) {
-        effort.look();
+        workLimit.look();
         if (passed >= offset) {
           Bytes member = rest.member();
-          effort.take(member);
+          workLimit.take(member);
           taken.add(new Scored(rest.score(), member));
         }
       }

@@ -35,13 +35,13 @@ final class SortedSetAlgebra {
   private final List<Source> sources = new ArrayList<>();
   private final Kind kind;
   private final Sum sum;
-  private final WorkLimit effort;
+  private final WorkLimit workLimit;
 
   /** Looks up the source keys; refuses keys of other types. */
-  SortedSetAlgebra(FoundNames names, Combination combination, WorkLimit effort) {
+  SortedSetAlgebra(FoundNames names, Combination combination, WorkLimit workLimit) {
     this.kind = combination.kind();
     this.sum = combination.sum();
-    this.effort = effort;
+    this.workLimit = workLimit;
     for (int i = 0; i < combination.keys().size(); i++) {
       double weight = combination.weights().isEmpty() ? 1 : combination.weights().get(i);
       sources.add(new Source(names.object(combination.keys().get(i), SETS), weight));
@@ -94,11 +94,11 @@ final class SortedSetAlgebra {
       }
       try (Elements elements = source.set().get().all()) {
         while (elements.next()) {
-          effort.look();
+          workLimit.look();
           Bytes member = elements.name();
           double score = numberOr0(source.score(elements.value()));
           if (!scores.containsKey(member)) {
-            effort.take(member);
+            workLimit.take(member);
           }
           scores.merge(member, score, this::together);
         }
@@ -115,12 +115,12 @@ final class SortedSetAlgebra {
     }
     try (Elements elements = first.set().get().all()) {
       while (taken.size() < limit && elements.next()) {
-        effort.look();
+        workLimit.look();
         Bytes member = elements.name();
         double own = numberOr0(first.score(elements.value()));
         OptionalDouble score = common(member, own);
         if (score.isPresent()) {
-          effort.take(member);
+          workLimit.take(member);
           taken.add(new Scored(score.getAsDouble(), member));
         }
       }
@@ -136,12 +136,12 @@ final class SortedSetAlgebra {
         sources.stream()
             .skip(1)
             .map(Source::set)
-            .filter(set -> set.isPresent() || effort.isLegacy())
+            .filter(set -> set.isPresent() || workLimit.isLegacy())
             .toList();
-    new Difference(first.set().get(), others, effort)
+    new Difference(first.set().get(), others, workLimit)
         .forEach(
             (member, value) -> {
-              effort.take(member);
+              workLimit.take(member);
               return taken.add(new Scored(numberOr0(first.score(value)), member));
             });
   }
@@ -150,7 +150,7 @@ final class SortedSetAlgebra {
   private OptionalDouble common(Bytes member, double own) {
     double score = own;
     for (Source other : sources.subList(1, sources.size())) {
-      effort.look();
+      workLimit.look();
       Optional<Bytes> value = other.set().flatMap(set -> set.get(member));
       if (value.isEmpty()) {
         return OptionalDouble.empty();

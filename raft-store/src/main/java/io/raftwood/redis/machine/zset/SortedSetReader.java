@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates one {@link SortedSetRead}. Its context has a view of one moment. */
-public record SortedSetReader(FoundNames names, WorkLimit effort)
+public record SortedSetReader(FoundNames names, WorkLimit workLimit)
     implements SortedSetRead.Handler<RedisReply> {
   private Optional<SortedSet> find(Bytes key) {
-    return names.object(key, ObjectType.SORTED_SET).map(found -> new SortedSet(found, effort));
+    return names.object(key, ObjectType.SORTED_SET).map(found -> new SortedSet(found, workLimit));
   }
 
   @Override
@@ -27,7 +27,7 @@ public record SortedSetReader(FoundNames names, WorkLimit effort)
     Optional<SortedSet> set = find(query.key());
     List<RedisReply> scores = new ArrayList<>(query.members().size());
     for (Bytes member : query.members()) {
-      effort.look();
+      workLimit.look();
       Optional<Double> score = set.flatMap(found -> found.score(member));
       scores.add(score.<RedisReply>map(RedisReply.Decimal::new).orElse(RedisReply.NIL));
     }
@@ -57,14 +57,14 @@ public record SortedSetReader(FoundNames names, WorkLimit effort)
   @Override
   public RedisReply combine(SortedSetRead.Combine query) {
     return reply(
-        new SortedSetAlgebra(names, query.combination(), effort).members(), query.withScores());
+        new SortedSetAlgebra(names, query.combination(), workLimit).members(), query.withScores());
   }
 
   @Override
   public RedisReply countCommon(SortedSetRead.CountCommon query) {
     Combination common = new Combination(Kind.INTERSECTION, query.keys(), List.of(), Sum.SUM);
     long limit = query.limit() == 0 ? Long.MAX_VALUE : query.limit();
-    return new RedisReply.Number(new SortedSetAlgebra(names, common, effort).count(limit));
+    return new RedisReply.Number(new SortedSetAlgebra(names, common, workLimit).count(limit));
   }
 
   private static RedisReply reply(List<Scored> members, boolean withScores) {

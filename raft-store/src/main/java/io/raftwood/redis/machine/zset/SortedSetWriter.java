@@ -107,7 +107,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   }
 
   private RedisReply removeRange(StoredObject set, FoundObject found, MemberRange range) {
-    SortedSet members = new SortedSet(found, names.effort());
+    SortedSet members = new SortedSet(found, names.workLimit());
     long count = members.count(range);
     if (count == found.size()) {
       set.report(removal(range));
@@ -162,7 +162,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
     }
     MemberRange range = new MemberRange.ByRank(0, command.count() - 1);
     MemberSelection first = new MemberSelection(Bytes.EMPTY, range, command.greatest(), 0, -1);
-    List<Scored> members = new SortedSet(found, names.effort()).members(first);
+    List<Scored> members = new SortedSet(found, names.workLimit()).members(first);
     remove(set, members, command.greatest() ? EventName.ZPOPMAX : EventName.ZPOPMIN);
     return members;
   }
@@ -192,7 +192,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
         names
             .object(selection.key(), TYPE)
             .found()
-            .map(found -> new SortedSet(found, names.effort()).members(selection))
+            .map(found -> new SortedSet(found, names.workLimit()).members(selection))
             .orElse(List.of()),
         EventName.ZRANGESTORE);
   }
@@ -201,7 +201,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   public RedisReply storeCombination(SortedSetWrite.StoreCombination command) {
     return store(
         command.to(),
-        new SortedSetAlgebra(names.found(), command.combination(), names.effort()).members(),
+        new SortedSetAlgebra(names.found(), command.combination(), names.workLimit()).members(),
         switch (command.combination().kind()) {
           case UNION -> EventName.ZUNIONSTORE;
           case INTERSECTION -> EventName.ZINTERSTORE;

@@ -83,7 +83,7 @@ final class LeaderFixture {
         oldVoters);
   }
 
-  /** The same with JRaft as it is. */
+  /** A leader with unpatched JRaft. */
   static LeaderFixture plain(String voters, String oldVoters) {
     return new LeaderFixture(new NodeImpl("data-0", peer('a')), voters, oldVoters);
   }
@@ -218,7 +218,7 @@ final class LeaderFixture {
     return confirms(reply);
   }
 
-  /** The same on a thread that must not wait; empty if it is left to one that may. */
+  /** Sends from a thread that must not wait; empty if it is left to one that may. */
   Optional<Boolean> confirmsAtOnceFor(int letter) {
     Reply reply = new Reply();
     return ((PatchedNode) node).handleAtOnce(question(letter), reply)

@@ -32,7 +32,7 @@ class SilentConnectionsTest {
   @Test
   void aConnectionOverWhichAnswersComeStays() {
     silence.asked(0);
-    SilentConnections.broken(channel);
+    SilentConnections.replied(channel);
     silence.gaveUp(connection, 2 * SilentConnections.LIMIT_NANOS);
     silence.asked(2 * SilentConnections.LIMIT_NANOS);
     silence.gaveUp(connection, 2 * SilentConnections.LIMIT_NANOS + 1);

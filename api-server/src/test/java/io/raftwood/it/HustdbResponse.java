@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
  * @param headers by lower-case name
  * @param body one character for each byte
  */
-record HustdbAnswer(int status, Map<String, String> headers, String body) {
+record HustdbResponse(int status, Map<String, String> headers, String body) {
   /** Besides what frames an answer: who is not up to date, and how long a record still lives. */
   private static final Set<String> UNCOMPARED =
       Set.of("date", "server", "connection", "content-length", "sync", "sync-all", "fail", "ttl");
 
   /** What came. */
-  static HustdbAnswer of(HttpReply reply) {
+  static HustdbResponse of(HttpReply reply) {
     Map<String, String> headers = new TreeMap<>();
     for (HttpReply.Header header : reply.headers()) {
       String name = header.name().toLowerCase(Locale.ROOT);
@@ -35,16 +35,16 @@ record HustdbAnswer(int status, Map<String, String> headers, String body) {
         headers.put(name, header.value());
       }
     }
-    return new HustdbAnswer(reply.status(), headers, latin(reply.body()));
+    return new HustdbResponse(reply.status(), headers, latin(reply.body()));
   }
 
   /** What should come, in default mode, for {@code result} of {@code command}. */
-  static HustdbAnswer expected(KvCommand command, KvResult result) {
+  static HustdbResponse expected(KvCommand command, KvResult result) {
     return result.dispatch(new Expected(command instanceof KvCommand.Increment));
   }
 
   /** What should come, in default mode, for {@code result} of a query. */
-  static HustdbAnswer expected(KvResult result) {
+  static HustdbResponse expected(KvResult result) {
     return result.dispatch(new Expected(false));
   }
 
@@ -60,12 +60,12 @@ record HustdbAnswer(int status, Map<String, String> headers, String body) {
   }
 
   /** An answer in {@code text/plain} with {@code headers}: names and values in turn. */
-  static HustdbAnswer plain(int status, String body, String... headers) {
+  static HustdbResponse plain(int status, String body, String... headers) {
     Map<String, String> map = new TreeMap<>(Map.of("content-type", "text/plain"));
     for (int i = 0; i < headers.length; i += 2) {
       map.put(headers[i], headers[i + 1]);
     }
-    return new HustdbAnswer(status, map, body);
+    return new HustdbResponse(status, map, body);
   }
 
   /** One character for each byte. */
@@ -74,85 +74,85 @@ record HustdbAnswer(int status, Map<String, String> headers, String body) {
   }
 
   /** The answers as a hustdb client gets them, with our {@code Error} tokens. */
-  private record Expected(boolean increment) implements KvResult.Handler<HustdbAnswer> {
-    private HustdbAnswer refused(String error) {
+  private record Expected(boolean increment) implements KvResult.Handler<HustdbResponse> {
+    private HustdbResponse refused(String error) {
       return increment
           ? plain(404, "", "error", error)
           : plain(404, "", "version", "0", "error", error);
     }
 
-    private static HustdbAnswer ok(long version, String body) {
+    private static HustdbResponse ok(long version, String body) {
       return plain(200, body, "version", Long.toString(version));
     }
 
     @Override
-    public HustdbAnswer stored(KvResult.Stored result) {
+    public HustdbResponse stored(KvResult.Stored result) {
       return ok(result.version(), "");
     }
 
     @Override
-    public HustdbAnswer deleted(KvResult.Deleted result) {
+    public HustdbResponse deleted(KvResult.Deleted result) {
       return ok(result.version(), "");
     }
 
     @Override
-    public HustdbAnswer absent(KvResult.Absent result) {
+    public HustdbResponse absent(KvResult.Absent result) {
       return refused("not-found");
     }
 
     @Override
-    public HustdbAnswer versionMismatch(KvResult.VersionMismatch result) {
+    public HustdbResponse versionMismatch(KvResult.VersionMismatch result) {
       String current = Long.toString(result.current());
       return plain(409, "", "version", current, "error", "version-conflict");
     }
 
     @Override
-    public HustdbAnswer expiring(KvResult.Expiring result) {
+    public HustdbResponse expiring(KvResult.Expiring result) {
       return result.record().dispatch(this);
     }
 
     @Override
-    public HustdbAnswer found(KvResult.Found result) {
+    public HustdbResponse found(KvResult.Found result) {
       return ok(result.version(), latin(result.value().toArray()));
     }
 
     @Override
-    public HustdbAnswer exists(KvResult.Exists result) {
+    public HustdbResponse exists(KvResult.Exists result) {
       return ok(result.version(), "");
     }
 
     @Override
-    public HustdbAnswer observed(KvResult.Observed result) {
+    public HustdbResponse observed(KvResult.Observed result) {
       throw new IllegalArgumentException("no client asks one replica for a record");
     }
 
     @Override
-    public HustdbAnswer purged(KvResult.Purged result) {
+    public HustdbResponse purged(KvResult.Purged result) {
       throw new IllegalArgumentException("no client asks for a purge");
     }
 
     @Override
-    public HustdbAnswer wrongKind(KvResult.WrongKind result) {
+    public HustdbResponse wrongKind(KvResult.WrongKind result) {
       return refused("wrong-kind");
     }
 
     @Override
-    public HustdbAnswer notANumber(KvResult.NotANumber result) {
+    public HustdbResponse notANumber(KvResult.NotANumber result) {
       return refused("not-a-number");
     }
 
     @Override
-    public HustdbAnswer outOfRange(KvResult.OutOfRange result) {
+    public HustdbResponse outOfRange(KvResult.OutOfRange result) {
       return refused("out-of-range");
     }
 
     @Override
-    public HustdbAnswer incremented(KvResult.Incremented result) {
+    public HustdbResponse incremented(KvResult.Incremented result) {
       return plain(200, Long.toString(result.number()));
     }
 
     @Override
-    public HustdbAnswer page(KvResult.Page result) {
+    public HustdbResponse page(KvResult.Page result) {
       String elements =
           result.records().stream().map(Expected::element).collect(Collectors.joining(","));
       String keys = Integer.toString(result.records().size());
@@ -166,27 +166,27 @@ record HustdbAnswer(int status, Map<String, String> headers, String body) {
     }
 
     @Override
-    public HustdbAnswer pageTooLarge(KvResult.PageTooLarge result) {
+    public HustdbResponse pageTooLarge(KvResult.PageTooLarge result) {
       return refused("page-too-large");
     }
 
     @Override
-    public HustdbAnswer range(KvResult.Range result) {
+    public HustdbResponse range(KvResult.Range result) {
       throw new IllegalArgumentException("asked of a group, not of a record");
     }
 
     @Override
-    public HustdbAnswer rangeCount(KvResult.RangeCount result) {
+    public HustdbResponse rangeCount(KvResult.RangeCount result) {
       throw new IllegalArgumentException("asked of a group, not of a record");
     }
 
     @Override
-    public HustdbAnswer totals(KvResult.Totals result) {
+    public HustdbResponse totals(KvResult.Totals result) {
       throw new IllegalArgumentException("asked of a node, not of a record");
     }
 
     @Override
-    public HustdbAnswer tables(KvResult.Tables result) {
+    public HustdbResponse tables(KvResult.Tables result) {
       throw new IllegalArgumentException("asked of a node, not of a record");
     }
   }
