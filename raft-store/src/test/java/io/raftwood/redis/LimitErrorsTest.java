@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.level.FeatureLevel;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -11,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,14 +23,19 @@ class LimitErrorsTest {
   private static final String STORE =
       "redis.call('set', 'text', redis.pcall('lpop', 'q', 100001).err)";
 
-  @ParameterizedTest
-  @CsvSource({"6, this takes more than", "7, the command pops more than"})
-  void clientsAndScriptsGetTheTextOfTheLevel(int level, String start) {
+  private static InMemoryRedis withLongList(int level) {
     InMemoryRedis redis = new InMemoryRedis(level);
     List<String> push = new ArrayList<>(List.of("rpush", "q"));
     push.addAll(Collections.nCopies(50_001, "v"));
     redis.call(push.toArray(String[]::new));
     redis.call(push.toArray(String[]::new));
+    return redis;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, this takes more than", "7, the command pops more than"})
+  void clientsAndScriptsGetTheTextOfTheLevel(int level, String start) {
+    InMemoryRedis redis = withLongList(level);
 
     RedisReply.Error direct = (RedisReply.Error) redis.call("lpop", "q", "100001");
     redis.call("eval", STORE, "0");
@@ -35,6 +43,22 @@ class LimitErrorsTest {
     assertThat(direct.message()).startsWith(start);
     assertThat(redis.call("get", "text"))
         .isEqualTo(new RedisReply.Bulk(Bytes.utf8("ERR " + direct.message())));
+  }
+
+  /** Its result nests the error, and is stored under the retry key. */
+  @ParameterizedTest
+  @CsvSource({"6, this takes more than", "7, the command pops more than"})
+  void aBlockedClientGetsTheTextOfTheLevel(int level, String start) {
+    List<Bytes> pop =
+        Stream.of("blmpop 0 1 q left count 100001".split(" ", 0)).map(Bytes::utf8).toList();
+    var take = new InternalCommand.Take(new ReceiptOwner("n2", 7), 1, true, pop);
+    Set<CommandFlag> flags = Set.of(CommandFlag.WRITE, CommandFlag.RETURNS_DATA);
+    var command = new GenericCommand(InternalCommand.TAKE.with(take, 0), List.of(), flags);
+
+    RedisReply taken = withLongList(level).execute(command, TestOptions.INLINE).join().value();
+
+    RedisReply.Error error = (RedisReply.Error) ((RedisReply.Array) taken).replies().get(1);
+    assertThat(error.message()).startsWith(start);
   }
 
   @Test

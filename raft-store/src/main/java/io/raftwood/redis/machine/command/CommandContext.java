@@ -173,11 +173,12 @@ public final class CommandContext {
         .run(this, new Arguments(spec.form().name(), arguments, this::seed));
   }
 
-  private static RedisReply reply(Supplier<RedisReply> command) {
+  /** An error gets the text of the level here, before a script or an array can take it in. */
+  private RedisReply reply(Supplier<RedisReply> command) {
     try {
-      return command.get();
+      return LimitErrors.atLevel(level(), command.get());
     } catch (RefusedException e) {
-      return e.reply();
+      return LimitErrors.atLevel(level(), e.reply());
     } catch (RedisSyntaxException e) {
       return e.reply();
     }

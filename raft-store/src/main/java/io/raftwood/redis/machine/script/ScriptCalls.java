@@ -3,7 +3,6 @@ package io.raftwood.redis.machine.script;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
@@ -68,7 +67,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     if (spec.form().writes() && !mayWrite) {
       return RedisReply.Error.of("Write commands are not allowed from read-only scripts.");
     }
-    return LimitErrors.atLevel(context.level(), context.call(spec, arguments));
+    return context.call(spec, arguments);
   }
 
   @Override
