@@ -47,10 +47,6 @@ public record ChangeFilter(
     return kinds.size() == 1 && kinds.contains(ChangeKind.MESSAGE);
   }
 
-  public boolean takes(Change change) {
-    return takes(change.kind(), change.table(), change.name());
-  }
-
   /** Whether a change of this record is wanted; {@code changed} is empty for a whole table. */
   public boolean takes(ChangeKind kind, Bytes changedTable, Bytes changed) {
     return kinds.contains(kind)

@@ -13,11 +13,6 @@ public sealed interface Event permits KeyEvent, Message {
   /** The position after this event. */
   ChangePosition next();
 
-  /** The group's revision at the command that has reported it. */
-  default long revision() {
-    return next().revision();
-  }
-
   /** The event that a change of the ring of events stands for. */
   static Event of(Change change) {
     return change.kind() == ChangeKind.MESSAGE ? Message.of(change) : KeyEvent.of(change);

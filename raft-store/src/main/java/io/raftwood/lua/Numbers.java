@@ -26,10 +26,6 @@ public final class Numbers {
   /** A number at the start of a text, and the index after it. */
   public record Prefix(double value, int end) {}
 
-  public static String format(double number) {
-    return format(number, DIGITS);
-  }
-
   /**
    * Like {@code %.17g} for 17 digits. The sign of NaN depends on the processor, and is left out.
    */

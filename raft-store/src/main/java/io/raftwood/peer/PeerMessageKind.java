@@ -53,18 +53,4 @@ public enum PeerMessageKind {
   public int tag() {
     return tag;
   }
-
-  /**
-   * The kind with {@code tag}.
-   *
-   * @throws IllegalArgumentException when there is none
-   */
-  public static PeerMessageKind of(int tag) {
-    for (PeerMessageKind kind : values()) {
-      if (kind.tag == tag) {
-        return kind;
-      }
-    }
-    throw new IllegalArgumentException("no message kind has tag " + tag);
-  }
 }

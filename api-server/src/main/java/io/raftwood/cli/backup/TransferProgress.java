@@ -97,10 +97,6 @@ public final class TransferProgress {
     return items;
   }
 
-  public long bytes() {
-    return bytes;
-  }
-
   /** Seconds so far. */
   public double seconds() {
     return (System.nanoTime() - begin) / 1e9;

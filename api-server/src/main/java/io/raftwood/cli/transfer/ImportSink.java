@@ -145,9 +145,4 @@ final class ImportSink {
   String counts() {
     return written + " written, " + kept + " kept as they were, " + expired + " expired";
   }
-
-  /** Records sent so far. */
-  long sent() {
-    return written + kept + expired + refused;
-  }
 }

@@ -32,6 +32,7 @@ public record SweepRow(Phase phase, Bytes next, Optional<KeyRange> orphans, long
                   f.optional(SweepRow::orphans, RANGE),
                   f.varint(SweepRow::examined)));
 
+  /** The steps of a sweep, in their order. */
   public enum Phase {
     /** Deletes what was counted for an earlier cut. */
     CLEAR,

@@ -6,8 +6,6 @@ import java.util.Optional;
 
 /** The outcome of a node's startup handshake. */
 public sealed interface JoinOutcome {
-  <R> R dispatch(Handler<R> handler);
-
   /**
    * The node is a member and may start its replicas.
    *
@@ -15,10 +13,6 @@ public sealed interface JoinOutcome {
    * @param map the newest cluster map that a peer told; absent if none did
    */
   record Joined(NodeIdentity identity, Optional<ClusterMap> map) implements JoinOutcome {
-    @Override
-    public <R> R dispatch(Handler<R> handler) {
-      return handler.joined(this);
-    }
 
     /**
      * The map that the formation implies: the replicas' initial configuration for a node with index
@@ -35,12 +29,7 @@ public sealed interface JoinOutcome {
    * @param reason what is wrong
    * @param message one sentence that says what is wrong and what to do
    */
-  record Refused(Reason reason, String message) implements JoinOutcome {
-    @Override
-    public <R> R dispatch(Handler<R> handler) {
-      return handler.refused(this);
-    }
-  }
+  record Refused(Reason reason, String message) implements JoinOutcome {}
 
   /** Why a node is refused. */
   enum Reason {
@@ -62,12 +51,5 @@ public sealed interface JoinOutcome {
     ADDRESS_DIFFERS,
     /** The cluster has a feature level that this build does not know. */
     BUILD_TOO_OLD
-  }
-
-  /** One method for each outcome. */
-  interface Handler<R> {
-    R joined(Joined outcome);
-
-    R refused(Refused outcome);
   }
 }

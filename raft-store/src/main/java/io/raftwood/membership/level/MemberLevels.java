@@ -36,11 +36,6 @@ public final class MemberLevels {
    */
   private record Heard(Optional<LevelResponse> reply, String failure) {}
 
-  /** Asks all members of {@code map}; completes once each has replied or failed to. */
-  public CompletableFuture<Void> ask(ClusterMap map) {
-    return ask(map, FeatureLevel.FIRST);
-  }
-
   /** Has all members of {@code map} note {@code level}. */
   CompletableFuture<Void> ask(ClusterMap map, int level) {
     return CompletableFuture.allOf(

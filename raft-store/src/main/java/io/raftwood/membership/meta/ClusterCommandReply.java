@@ -15,28 +15,16 @@ import java.util.Optional;
 
 /** The reply to {@link ClusterCommandRequest}. */
 public sealed interface ClusterCommandReply {
-  <R> R dispatch(Handler<R> handler);
-
   /**
    * The command is committed and applied.
    *
    * @param result what it came to
    * @param map the cluster map afterwards
    */
-  record Decided(ClusterResult result, Optional<ClusterMap> map) implements ClusterCommandReply {
-    @Override
-    public <R> R dispatch(Handler<R> handler) {
-      return handler.decided(this);
-    }
-  }
+  record Decided(ClusterResult result, Optional<ClusterMap> map) implements ClusterCommandReply {}
 
   /** Nothing was proposed here; {@code leader} leads the meta group, if known. */
-  record Elsewhere(Optional<String> leader) implements ClusterCommandReply {
-    @Override
-    public <R> R dispatch(Handler<R> handler) {
-      return handler.elsewhere(this);
-    }
-  }
+  record Elsewhere(Optional<String> leader) implements ClusterCommandReply {}
 
   /**
    * The command failed.
@@ -44,21 +32,7 @@ public sealed interface ClusterCommandReply {
    * @param message why
    * @param certainlyNotApplied whether it certainly had no effect
    */
-  record Failed(String message, boolean certainlyNotApplied) implements ClusterCommandReply {
-    @Override
-    public <R> R dispatch(Handler<R> handler) {
-      return handler.failed(this);
-    }
-  }
-
-  /** One method for each reply. */
-  interface Handler<R> {
-    R decided(Decided reply);
-
-    R elsewhere(Elsewhere reply);
-
-    R failed(Failed reply);
-  }
+  record Failed(String message, boolean certainlyNotApplied) implements ClusterCommandReply {}
 
   /** Encodes replies: format byte, tag, fields. Decoding is total. */
   final class Codec {

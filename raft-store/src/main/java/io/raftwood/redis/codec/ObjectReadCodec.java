@@ -22,9 +22,6 @@ import java.util.Optional;
 
 /** The part of {@link RedisReadCodec} that is about {@link ObjectRead}. */
 final class ObjectReadCodec {
-  /** The first tag of queries on objects. */
-  static final int TAGS_FROM = 16;
-
   /** The exclusive end of this class's tags. */
   static final int TAGS_TO = 48;
 

@@ -13,9 +13,6 @@ import io.raftwood.redis.SortedSetRead;
 
 /** The part of {@link RedisReadCodec} that is about sorted sets. */
 final class SortedSetReadCodec {
-  /** No tag of these queries is lower. */
-  static final int FIRST = 48;
-
   private static final int SCORES = 48;
   private static final int RANK = 49;
   private static final int COUNT = 50;

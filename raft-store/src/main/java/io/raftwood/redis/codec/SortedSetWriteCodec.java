@@ -20,9 +20,6 @@ import java.util.List;
 
 /** The part of {@link RedisWriteCodec} that is about sorted sets. */
 final class SortedSetWriteCodec {
-  /** No tag of these commands is lower. */
-  static final int FIRST = 48;
-
   private static final int ADD = 48;
   private static final int REMOVE_RANGE = 49;
   private static final int POP = 50;

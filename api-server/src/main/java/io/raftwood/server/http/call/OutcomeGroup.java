@@ -1,6 +1,5 @@
 package io.raftwood.server.http.call;
 
-import java.util.Locale;
 
 /** A group of endpoints that map outcomes alike; the first column of the outcome table. */
 public enum OutcomeGroup {
@@ -98,10 +97,5 @@ public enum OutcomeGroup {
 
   private boolean ofTrees() {
     return this == TREE || this == TREE_READ;
-  }
-
-  /** The name in the outcome table. */
-  String token() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

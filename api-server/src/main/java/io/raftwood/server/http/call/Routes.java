@@ -45,11 +45,4 @@ public final class Routes {
   public Collection<Route> all() {
     return Collections.unmodifiableCollection(exact.values());
   }
-
-  /** The names of all operations, {@code none} included. */
-  List<String> operations() {
-    List<String> names = new ArrayList<>(exact.values().stream().map(Route::operation).toList());
-    names.add(UNKNOWN.operation());
-    return names;
-  }
 }

@@ -57,10 +57,6 @@ public final class ReplyWriter {
     this.version = version;
   }
 
-  public int version() {
-    return version;
-  }
-
   /** The number of unsent bytes. */
   public long length() {
     return bytes.length();

@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -28,11 +27,6 @@ public enum StoppedNodeFiles {
 
   StoppedNodeFiles(String pattern) {
     this.pattern = pattern;
-  }
-
-  /** The name in reports. */
-  public String token() {
-    return name().toLowerCase(Locale.ROOT);
   }
 
   /**

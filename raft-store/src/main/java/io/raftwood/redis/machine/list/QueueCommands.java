@@ -77,11 +77,6 @@ public final class QueueCommands {
         CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.RETURNS_DATA, CommandFlag.LONG_REPLY);
   }
 
-  /** Pushes {@code values} one by one, and returns the new length. */
-  static long push(StoredNames names, Bytes key, ListEnd end, List<Bytes> values) {
-    return push(names.list(key), end, values);
-  }
-
   private static long push(StoredList list, ListEnd end, List<Bytes> values) {
     list.push(end, values);
     list.object().save(pushed(end));
