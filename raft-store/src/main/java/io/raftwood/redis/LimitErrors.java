@@ -60,7 +60,7 @@ public final class LimitErrors {
           "ERR",
           "the command changes more than 100000 members, nothing was changed: use a"
               + " smaller range or count",
-          "this is about more than 100000 members, nothing was changed: take a smaller" + " range");
+          "this is about more than 100000 members, nothing was changed: take a smaller range");
 
   public static final Error ELEMENTS_COPIED =
       error(

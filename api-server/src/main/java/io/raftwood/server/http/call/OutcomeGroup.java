@@ -1,6 +1,5 @@
 package io.raftwood.server.http.call;
 
-
 /** A group of endpoints that map outcomes alike; the first column of the outcome table. */
 public enum OutcomeGroup {
   /** {@code get exist hget hexist sismember}. */

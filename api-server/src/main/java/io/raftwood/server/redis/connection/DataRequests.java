@@ -124,10 +124,10 @@ final class DataRequests {
     }
   }
 
-  private void replyBlocked(ParsedRequest call, CompletableFuture<BlockingReply> result) {
-    Optional<Throwable> failure = failure(result);
+  private void replyBlocked(ParsedRequest call, CompletableFuture<BlockingReply> blocked) {
+    Optional<Throwable> failure = failure(blocked);
     blocking.end(
-        failure.isPresent() ? Optional.empty() : Optional.of(result.join()),
+        failure.isPresent() ? Optional.empty() : Optional.of(blocked.join()),
         reply -> sender.send(call, reply));
     failure.ifPresent(cause -> sender.fail(call, cause));
   }
