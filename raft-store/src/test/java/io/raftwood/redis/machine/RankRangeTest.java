@@ -64,8 +64,7 @@ class RankRangeTest {
     assertThat(execute(withTwoMembers(5), remove))
         .isEqualTo(
             RedisReply.Error.of(
-                "the command changes more than 100000 members, nothing was changed: use a"
-                    + " smaller range or count"));
+                "this is about more than 100000 members, nothing was changed: take a smaller range"));
     assertThat(execute(withTwoMembers(6), remove)).isEqualTo(NONE);
   }
 
