@@ -249,7 +249,7 @@ class WorkTest {
 
     Bytes result = new RedisMachine().apply(context, RedisWriteCodec.encode(delete));
 
-    assertThat(RedisReplyCodec.decode(result)).isEqualTo(LimitErrors.WORK);
+    assertThat(RedisReplyCodec.decode(result)).isEqualTo(LimitErrors.atLevel(6, LimitErrors.WORK));
     assertThat(batch.changes()).isZero();
     assertThat(changes.mark()).isZero();
   }
