@@ -58,7 +58,7 @@ final class StatedQueueLimits {
         exact(
             "list elements of COPY",
             MANY,
-            "cannot be copied",
+            "elements to copy",
             n -> call("COPY copied copy REPLACE").after(numbers("copied", n))),
         between(
             "list elements of LRANGE",
@@ -75,7 +75,7 @@ final class StatedQueueLimits {
         exact(
             "list elements of LPOS",
             MILLION,
-            "looks at more",
+            "reads more than",
             n -> call("LPOS million none MAXLEN " + n).after(numbers("million", MILLION + 1))));
   }
 
