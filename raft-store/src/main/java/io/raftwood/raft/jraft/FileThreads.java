@@ -36,15 +36,8 @@ final class FileThreads {
 
   /** A pool whose threads end when they are idle, so that nobody has to shut it down. */
   static Executor pool(int size, String name) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            size,
-            size,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Daemons.named(name));
-    pool.allowCoreThreadTimeOut(true);
+    ThreadPoolExecutor pool = Daemons.pool(name, size, new LinkedBlockingQueue<>());
+    pool.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     return pool;
   }
 }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.jraft.snapshot.SnapshotSource.BrokenException;
 import io.raftwood.storage.DamagedSnapshotException;
 import io.raftwood.storage.DurableFiles;
@@ -31,7 +32,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private final SnapshotSource source;
   private final IncomingSnapshot incoming;
   private final SnapshotCopierOptions options;
-  private final Thread thread = new Thread(this::run, "raft-download");
+  private final Thread thread = Daemons.named("raft-download").newThread(this::run);
 
   SnapshotDownload(
       ChecksummedSnapshots storage,
@@ -47,7 +48,6 @@ final class SnapshotDownload extends SnapshotCopier {
 
   @Override
   public void start() {
-    thread.setDaemon(true);
     thread.start();
   }
 
