@@ -133,10 +133,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   public void over() {
     over = true;
     session.end();
-    calls.blocking().close();
-    session.subscriptions().clear();
-    session.memory().close();
-    calls.untaken().close();
+    calls.close();
     ended.run();
   }
 

@@ -100,7 +100,7 @@ public final class HttpEndpoint {
     this.gate =
         new ConnectionGate(
             settings.limits(),
-            connection -> open(connection, opener),
+            (connection, beginTurn) -> open(connection, opener),
             context.metrics()::connectionRefused);
 
     showGauges();

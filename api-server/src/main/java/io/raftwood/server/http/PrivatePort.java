@@ -67,7 +67,9 @@ public final class PrivatePort {
   public void connect(List<Socket> sockets) throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     SharedContext shared = endpoint.shared();
-    ConnectionGate gate = new ConnectionGate(shared.settings().limits(), this::admit, reason -> {});
+    ConnectionGate gate =
+        new ConnectionGate(
+            shared.settings().limits(), (connection, beginTurn) -> admit(connection), reason -> {});
     try (ClientPorts.Port port = shared.ports().open(loopback.getHostAddress(), 0, gate)) {
       for (Socket socket : sockets) {
         socket.bind(new InetSocketAddress(loopback, 0));

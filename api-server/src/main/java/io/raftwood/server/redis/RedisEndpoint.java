@@ -29,6 +29,7 @@ import io.raftwood.server.redis.command.TransactionRunner;
 import io.raftwood.server.redis.connection.ClientRegistry;
 import io.raftwood.server.redis.connection.RedisConnection;
 import io.raftwood.server.redis.connection.RedisContext;
+import io.raftwood.server.redis.connection.SubscriptionFence;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
@@ -103,8 +104,11 @@ public final class RedisEndpoint {
         new OffloadingStore(
             new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
             shared.longReads());
+    Duration timeout = shared.settings().timeouts().request();
+    SubscriptionFence fence = new SubscriptionFence(() -> pubSub.isStalled(timeout));
     this.context =
-        new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
+        new RedisContext(
+            shared, patient, bundles, commands(patient, shared, metrics), metrics, fence);
 
     RedisMetrics.registerBlocked(
         registry, () -> clients.sessions().stream().filter(Session::isBlocked).count());
@@ -177,7 +181,7 @@ public final class RedisEndpoint {
         context.shared().settings().limits(), this::open, context.metrics()::connectionRefused);
   }
 
-  private void open(StreamConnection connection) {
+  private void open(StreamConnection connection, Runnable beginTurn) {
     InetSocketAddress client = connection.getPeerAddress(InetSocketAddress.class);
     InetSocketAddress node = connection.getLocalAddress(InetSocketAddress.class);
     if (client == null || node == null) {
@@ -201,7 +205,7 @@ public final class RedisEndpoint {
           clients.remove(session);
           session.executor().execute(opened::closed);
         });
-    opened.start();
+    opened.start(beginTurn);
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
@@ -105,6 +107,18 @@ public final class TestRedis implements AutoCloseable {
 
   public RespClient connect() throws IOException {
     return new RespClient(port());
+  }
+
+  /** Returns once the I/O thread of some client is blocked until {@code end} completes. */
+  public void occupyIoThreadUntil(CompletableFuture<Void> end) {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    Executor thread = endpoint.clients().sessions().iterator().next().executor();
+    thread.execute(
+        () -> {
+          begun.complete(null);
+          end.join();
+        });
+    begun.join();
   }
 
   void stop() throws InterruptedException {

@@ -55,6 +55,7 @@ public final class PubSub {
   /** The subscriptions of the update in flight. */
   private Optional<Map<Membership, CompletableFuture<Void>>> sent = Optional.empty();
 
+  private long sentNanos;
   private long serial;
   private long delivered;
 
@@ -119,6 +120,11 @@ public final class PubSub {
    */
   public Subscriber subscriber(Runnable wake, Runnable ended) {
     return new Subscriber(this, wake, ended);
+  }
+
+  /** Whether an update has been in flight for longer than {@code time}. */
+  public synchronized boolean isStalled(Duration time) {
+    return sent.isPresent() && System.nanoTime() - sentNanos > time.toNanos();
   }
 
   public synchronized Figures figures() {
@@ -264,6 +270,7 @@ public final class PubSub {
       bytes += PubSubMemory.of(member.topic());
     }
     sent = Optional.of(members);
+    sentNanos = System.nanoTime();
     if (registration.isEmpty()) {
       registration = Optional.of(new Registration(this, node, serial));
     }

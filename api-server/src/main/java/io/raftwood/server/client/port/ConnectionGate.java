@@ -24,20 +24,27 @@ import org.xnio.conduits.ReadReadyHandler;
  */
 public final class ConnectionGate implements ChannelListener<StreamConnection> {
   private final HttpLimits limits;
-  private final ChannelListener<? super StreamConnection> inside;
+  private final Protocol inside;
   private final Consumer<String> refused;
   private final AtomicInteger open = new AtomicInteger();
   private final Map<Bytes, Integer> ofClients = new ConcurrentHashMap<>();
+
+  /** Serves the connections that are admitted. */
+  @FunctionalInterface
+  public interface Protocol {
+    /**
+     * Takes over {@code connection}. Once a read has drained its socket, it seems empty until the
+     * selector has seen more input, or {@code beginTurn} has run.
+     */
+    void open(StreamConnection connection, Runnable beginTurn);
+  }
 
   /**
    * Hands connections to {@code inside} while there are fewer than {@code limits} say.
    *
    * @param refused receives the reason for each connection that is closed at once
    */
-  public ConnectionGate(
-      HttpLimits limits,
-      ChannelListener<? super StreamConnection> inside,
-      Consumer<String> refused) {
+  public ConnectionGate(HttpLimits limits, Protocol inside, Consumer<String> refused) {
     this.limits = limits;
     this.inside = inside;
     this.refused = refused;
@@ -86,12 +93,11 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
   private void enter(
       StreamConnection socket, UnaryOperator<StreamConnection> layer, Runnable leave) {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
+    FairReadsConduit turns = new FairReadsConduit(raw.getConduit());
     raw.setConduit(
-        new LazySuspendConduit(
-            new FairReadsConduit(raw.getConduit()),
-            new ReadReadyHandler.ChannelListenerHandler<>(raw)));
+        new LazySuspendConduit(turns, new ReadReadyHandler.ChannelListenerHandler<>(raw)));
     StreamConnection connection = layer.apply(socket);
-    inside.handleEvent(connection);
+    inside.open(connection, turns::beginTurn);
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();
     socket.setCloseListener(
         closed -> {

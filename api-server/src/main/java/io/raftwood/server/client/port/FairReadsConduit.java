@@ -34,6 +34,11 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
     next.setReadReadyHandler(new Turns(reader));
   }
 
+  /** Allows reads again without waiting for the selector. */
+  void beginTurn() {
+    readsLeft = READS_PER_TURN;
+  }
+
   @Override
   public void wakeupReads() {
     wakeups++;
@@ -80,7 +85,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
       if (wakeups > 0) {
         wakeups--;
       } else {
-        readsLeft = READS_PER_TURN;
+        beginTurn();
       }
       reader.readReady();
     }

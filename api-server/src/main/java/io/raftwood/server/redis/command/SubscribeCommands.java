@@ -22,8 +22,8 @@ import io.raftwood.server.redis.session.UnknownCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -40,15 +40,21 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
   /** How long {@code *} waits for the groups. */
   private static final Duration SENTINEL_PATIENCE = Duration.ofSeconds(1);
 
-  private static final Set<String> FOR_LISTENERS =
-      Set.of(
+  /** The kind of topics that each command takes, by the command's name. */
+  private static final Map<String, Kind> KINDS =
+      Map.of(
           "subscribe",
-          "psubscribe",
-          "ssubscribe",
+          Kind.CHANNEL,
           "unsubscribe",
+          Kind.CHANNEL,
+          "psubscribe",
+          Kind.PATTERN,
           "punsubscribe",
+          Kind.PATTERN,
+          "ssubscribe",
+          Kind.SHARD,
           "sunsubscribe",
-          "ping");
+          Kind.SHARD);
 
   /** The commands; they check the user themselves. */
   public List<LocalCommand> all() {
@@ -74,13 +80,31 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     return Subscriptions.prefix(kind) + "unsubscribe";
   }
 
+  /** Whether {@code call} subscribes or unsubscribes. */
+  public static boolean changesSubscriptions(ParsedRequest call) {
+    return KINDS.containsKey(call.name());
+  }
+
+  /**
+   * Whether the names of {@code call}, which {@linkplain #changesSubscriptions subscribes or
+   * unsubscribes}, may be joined with those of others. Sentinel's must not wait for a majority.
+   */
+  public static boolean isMergeable(ParsedRequest call) {
+    List<Bytes> arguments = call.request().arguments();
+    return arguments.size() > 1
+        && arguments.stream()
+            .skip(1)
+            .map(name -> new Topic(KINDS.get(call.name()), name))
+            .noneMatch(SentinelAnnouncements::isOfSentinel);
+  }
+
   /** Throws if the client could not tell the reply to {@code call} from a message. */
   public static void requireAllowed(Session session, ParsedRequest call) {
     if (!session.onlyListens() || call.refusal().isPresent()) {
       return;
     }
     boolean ends = call.isAtOnce() && call.own().orElseThrow().open();
-    if (!ends && !FOR_LISTENERS.contains(call.name())) {
+    if (!ends && !changesSubscriptions(call) && !call.name().equals("ping")) {
       throw LocalCommand.refused(
           "Can't execute '"
               + call.name()

@@ -15,7 +15,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The requests of one connection that wait for their turn, and which of them can be sent together.
@@ -43,6 +44,9 @@ final class Pipeline {
   /** The calls up to this number have been part of a mixed run. */
   private long mixedUpTo;
 
+  /** The calls up to this number have waited at the {@link SubscriptionFence}. */
+  private long fencedUpTo;
+
   Pipeline(Session session, ByteBudget replies) {
     this.session = session;
     this.replies = replies;
@@ -67,8 +71,37 @@ final class Pipeline {
     taken--;
   }
 
+  Optional<ParsedRequest> peek() {
+    return Optional.ofNullable(waiting.peek());
+  }
+
   boolean isEmpty() {
     return waiting.isEmpty();
+  }
+
+  /** The number of the call that was taken last; the first one has 1. */
+  long taken() {
+    return taken;
+  }
+
+  /** The number of the call that was added last. */
+  long added() {
+    return taken + waiting.size();
+  }
+
+  /** Notes that all queued calls wait at the fence together. */
+  void markFenced() {
+    fencedUpTo = added();
+  }
+
+  /** Whether the call that was taken last has waited at the fence. */
+  boolean isFenced() {
+    return taken <= fencedUpTo;
+  }
+
+  /** How many calls may join the one taken last: none that arrived during its wait at the fence. */
+  private long joinable() {
+    return isFenced() ? fencedUpTo - taken : waiting.size();
   }
 
   /** The memory that the waiting calls take. */
@@ -81,7 +114,7 @@ final class Pipeline {
     List<Bytes> keys = new ArrayList<>(Math.min(GETS_AT_ONCE, 1 + waiting.size()));
     keys.add(first.getsKey().orElseThrow());
     for (ParsedRequest next : waiting) {
-      if (keys.size() == GETS_AT_ONCE || next.getsKey().isEmpty()) {
+      if (keys.size() == GETS_AT_ONCE || keys.size() > joinable() || next.getsKey().isEmpty()) {
         break;
       }
       keys.add(next.getsKey().get());
@@ -91,10 +124,12 @@ final class Pipeline {
 
   /** {@code first} and the writes, or the reads, that follow it. */
   List<ParsedRequest> takeNeighbours(ParsedRequest first) {
-    int most = first.writes() ? BundleCodec.COMMANDS_MAX : BundleCodec.QUERIES_MAX;
+    long most =
+        Math.min(
+            1 + joinable(), first.writes() ? BundleCodec.COMMANDS_MAX : BundleCodec.QUERIES_MAX);
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
     long together = first.request().bytes();
-    while (calls.size() < most && !waiting.isEmpty()) {
+    while (calls.size() < most) {
       ParsedRequest next = waiting.element().in(session.database());
       together += next.request().bytes();
       if (together > TOGETHER_BYTES_MAX || !next.joins(first) || !isAdmitted(next)) {
@@ -119,24 +154,23 @@ final class Pipeline {
     if (taken <= mixedUpTo || !first.writes() || mixedLength(waiting) == 0 || !mixes(first)) {
       return List.of();
     }
-    List<ParsedRequest> behind = mixingCalls(TOGETHER_BYTES_MAX - first.request().bytes());
-    int length = mixedLength(behind);
+    List<ParsedRequest> calls = peekWhile(first, this::mixes);
+    int length = mixedLength(calls.subList(1, calls.size()));
     if (length == 0 || !replies.hasCapacity(Transaction.LARGE_RESULTS_BYTES_MAX)) {
       return List.of();
     }
     mixedUpTo = taken + length;
-    return Stream.concat(Stream.of(first), behind.stream().limit(length))
-        .map(call -> call.data().orElseThrow())
-        .toList();
+    return calls.stream().limit(1L + length).map(call -> call.data().orElseThrow()).toList();
   }
 
-  private List<ParsedRequest> mixingCalls(long bytesMax) {
-    List<ParsedRequest> calls = new ArrayList<>();
-    long together = 0;
+  /** {@code first} and the following calls that {@code join} it in a batch; they stay queued. */
+  List<ParsedRequest> peekWhile(ParsedRequest first, Predicate<ParsedRequest> join) {
+    List<ParsedRequest> calls = new ArrayList<>(List.of(first));
+    long together = first.request().bytes();
     for (ParsedRequest queued : waiting) {
       ParsedRequest next = queued.in(session.database());
       together += next.request().bytes();
-      if (together > bytesMax || !mixes(next)) {
+      if (together > TOGETHER_BYTES_MAX || calls.size() > joinable() || !join.test(next)) {
         break;
       }
       calls.add(next);

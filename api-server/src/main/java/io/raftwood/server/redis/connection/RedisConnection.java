@@ -81,10 +81,19 @@ public final class RedisConnection implements ClientConnection {
     return session;
   }
 
-  public void start() {
-    connection.getSourceChannel().getReadSetter().set(channel -> read());
+  /** Starts to read; {@code beginTurn} allows a read for which the selector has not asked. */
+  public void start(Runnable beginTurn) {
+    calls.readInputBy(
+        () -> {
+          if (connection.isOpen() && !inputEnded && !full) {
+            beginTurn.run();
+            read(this::proceed);
+          }
+        });
+    connection.getSourceChannel().getReadSetter().set(channel -> read(this::proceedAfterRound));
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
-    connection.getSourceChannel().resumeReads();
+    // A subscription may have arrived already, and must not wait for the next round.
+    read(this::proceedAfterRound);
   }
 
   @Override
@@ -100,14 +109,14 @@ public final class RedisConnection implements ClientConnection {
 
   /** Releases the connection's resources, after it has closed. */
   public void closed() {
-    session.subscriptions().clear();
-    calls.blocking().close();
-    session.memory().close();
-    calls.untaken().close();
+    calls.close();
   }
 
-  /** Reads until the socket seems empty, as it does when this connection has had its turn. */
-  private void read() {
+  /**
+   * Reads until the socket seems empty, as it does when this connection has had its turn. Runs
+   * {@code proceed} after each piece.
+   */
+  private void read(Runnable proceed) {
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     try {
       if (full) {
@@ -123,7 +132,7 @@ public final class RedisConnection implements ClientConnection {
           source.resumeReads();
           return;
         }
-        proceed();
+        proceed.run();
         full = calls.isFull();
       } while (!full && (!inputEnded || unparsed.hasRemaining()));
       source.suspendReads();
@@ -200,6 +209,18 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
+  /**
+   * The selector reports the sockets of one round in any order. Subscriptions begin at once and
+   * other requests after the round, so that these meet them at the {@link SubscriptionFence}.
+   */
+  private void proceedAfterRound() {
+    if (calls.isSubscriptionNext()) {
+      proceed();
+    } else {
+      session.executor().execute(this::proceed);
+    }
+  }
+
   /** Executes the requests that can run, and sends the replies. */
   private void proceed() {
     if (!connection.isOpen()) {
@@ -223,7 +244,7 @@ public final class RedisConnection implements ClientConnection {
     }
     if (full && !calls.isFull()) {
       full = false;
-      session.executor().execute(this::read);
+      session.executor().execute(() -> read(this::proceed));
     }
   }
 

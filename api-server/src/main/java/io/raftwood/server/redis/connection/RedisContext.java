@@ -34,7 +34,8 @@ public record RedisContext(
     RedisStore store,
     Supplier<Bundle> bundles,
     Map<String, LocalCommand> commands,
-    RedisMetrics metrics) {
+    RedisMetrics metrics,
+    SubscriptionFence fence) {
   /** Like {@link RedisStore#execute}, but an exception fails the future: a reply must follow. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
     try {

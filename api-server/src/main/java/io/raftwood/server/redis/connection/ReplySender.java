@@ -5,13 +5,16 @@ import static io.raftwood.concurrent.Futures.failure;
 import io.raftwood.raft.Replicated;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,6 +27,21 @@ record ReplySender(
       fail(call, failure.get());
     } else {
       send(call, reply.join().value());
+    }
+  }
+
+  /**
+   * Ends {@code calls}, which were run as one local command: each gets a failure, if there is one.
+   */
+  void sendLocal(List<ParsedRequest> calls, CompletableFuture<Reply> reply) {
+    Optional<Throwable> failure = failure(reply);
+    if (failure.isPresent() && failure.get() instanceof RedisSyntaxException refused) {
+      calls.forEach(call -> send(call, refused.reply()));
+    } else if (failure.isPresent()) {
+      calls.forEach(call -> fail(call, failure.get()));
+    } else {
+      reply.join().writeTo(out);
+      calls.forEach(call -> finish(call, Outcome.OK.token()));
     }
   }
 
@@ -48,7 +66,7 @@ record ReplySender(
   }
 
   /** Releases the memory of {@code call}, whose reply has been written, and counts it. */
-  void finish(ParsedRequest call, String outcome) {
+  private void finish(ParsedRequest call, String outcome) {
     session.memory().release(call.request().granted());
     session.memory().work().release();
     session.transaction().settle();

@@ -1,7 +1,5 @@
 package io.raftwood.server.redis.connection;
 
-import static io.raftwood.concurrent.Futures.failure;
-
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Outcome;
@@ -38,6 +36,7 @@ public final class RequestQueue {
 
   private final ReplySender sender;
   private final DataRequests data;
+  private final SubscriptionRequests subscriptions;
 
   /** Writes replies to {@code out}; calls {@code goOn} after each one that had to be awaited. */
   public RequestQueue(RedisContext context, Session session, ReplyWriter out, Runnable goOn) {
@@ -51,6 +50,7 @@ public final class RequestQueue {
     this.blocking = new BlockingRequests(context, session, out);
     this.sender = new ReplySender(context, session, out, blocking);
     this.data = new DataRequests(waiting, result, sender);
+    this.subscriptions = new SubscriptionRequests(waiting, result, sender);
   }
 
   public void add(Request request, long nanos) {
@@ -87,6 +87,10 @@ public final class RequestQueue {
     return hasCall() || session.subscriptions().hasMessage(context.shared().replies());
   }
 
+  boolean isSubscriptionNext() {
+    return waiting.peek().filter(SubscribeCommands::changesSubscriptions).isPresent();
+  }
+
   private boolean hasCall() {
     return !result.isPending() && !isIdle();
   }
@@ -101,6 +105,21 @@ public final class RequestQueue {
         execute(waiting.take());
       }
     }
+    subscriptions.releaseWaiters();
+  }
+
+  /** See {@link SubscriptionRequests#readInputBy}. */
+  void readInputBy(Runnable task) {
+    subscriptions.readInputBy(task);
+  }
+
+  /** Releases what the connection holds, after it has closed. */
+  public void close() {
+    blocking.close();
+    subscriptions.close();
+    session.subscriptions().clear();
+    session.memory().close();
+    untaken.close();
   }
 
   /** The account of the replies that the client has not read. */
@@ -114,6 +133,9 @@ public final class RequestQueue {
 
   private void execute(ParsedRequest call) {
     try {
+      if (waitsAtFence(call)) {
+        return;
+      }
       SubscribeCommands.requireAllowed(session, call);
       begin(
           Refusals.loadsWithoutStoring(session.user(), call)
@@ -127,6 +149,20 @@ public final class RequestQueue {
     }
   }
 
+  /** Queues {@code call} again if subscriptions of the client's other connections go first. */
+  private boolean waitsAtFence(ParsedRequest call) {
+    if (waiting.isFenced() || call.data().isEmpty() && !call.name().equals("exec")) {
+      return false;
+    }
+    Optional<CompletableFuture<Void>> settled = context.fence().before(session, subscriptions);
+    if (settled.isPresent()) {
+      waiting.putBack(call);
+      waiting.markFenced();
+      result.await(settled.get(), () -> {});
+    }
+    return settled.isPresent();
+  }
+
   private void begin(ParsedRequest call) {
     if (session.transaction().isOpen() && !session.user().isAdmitted()) {
       runLoggedOut(call);
@@ -134,6 +170,8 @@ public final class RequestQueue {
       enqueue(call);
     } else if (call.refusal().isPresent()) {
       sender.send(call, call.refusal().get());
+    } else if (SubscribeCommands.changesSubscriptions(call)) {
+      subscriptions.run(call);
     } else if (call.own().isPresent()) {
       runOwn(call);
     } else {
@@ -183,18 +221,6 @@ public final class RequestQueue {
     // Some commands, such as ECHO, repeat their arguments in the reply.
     OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
     CompletableFuture<Reply> reply = command.run(session, call.request().arguments());
-    result.await(reply, () -> replyOwn(call, reply));
-  }
-
-  private void replyOwn(ParsedRequest call, CompletableFuture<Reply> reply) {
-    Optional<Throwable> failure = failure(reply);
-    if (failure.isPresent() && failure.get() instanceof RedisSyntaxException refused) {
-      sender.send(call, refused.reply());
-    } else if (failure.isPresent()) {
-      sender.fail(call, failure.get());
-    } else {
-      reply.join().writeTo(out);
-      sender.finish(call, Outcome.OK.token());
-    }
+    result.await(reply, () -> sender.sendLocal(List.of(call), reply));
   }
 }

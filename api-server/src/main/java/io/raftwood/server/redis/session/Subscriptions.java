@@ -41,6 +41,8 @@ public final class Subscriptions {
   /** How many messages have to leave before {@link #flushed} completes. */
   private int toFlush;
 
+  private boolean flushBlocked;
+
   private CompletableFuture<Void> flushed = CompletableFuture.completedFuture(null);
 
   Subscriptions(Session session) {
@@ -129,7 +131,13 @@ public final class Subscriptions {
     return flushed;
   }
 
+  /** Whether a reply waits for the client to read the messages before it. */
+  public boolean isFlushBlocked() {
+    return flushBlocked;
+  }
+
   private void completeFlush() {
+    flushBlocked = false;
     CompletableFuture<Void> done = flushed;
     if (!done.isDone()) {
       later(() -> done.complete(null));
@@ -173,6 +181,7 @@ public final class Subscriptions {
         completeFlush();
       }
     }
+    flushBlocked = toFlush > 0;
   }
 
   public static void push(Delivery message, ReplyWriter out) {

@@ -95,7 +95,13 @@ class RequestQueueTest {
           new LocalCommand(LocalCommand.form("late", 1), true, (any, arguments) -> late);
       RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
       RedisContext context =
-          new RedisContext(http.shared(), store, store::bundle, Map.of("late", command), metrics);
+          new RedisContext(
+              http.shared(),
+              store,
+              store::bundle,
+              Map.of("late", command),
+              metrics,
+              new SubscriptionFence(() -> false));
       Session session = session(http);
       AtomicLong resumed = new AtomicLong();
       RequestQueue queue = new RequestQueue(context, session, replies, resumed::incrementAndGet);
@@ -276,7 +282,14 @@ class RequestQueueTest {
 
   private RequestQueue queue(TestServer http, RedisStore asked, Session session) {
     RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
-    RedisContext context = new RedisContext(http.shared(), asked, store::bundle, Map.of(), metrics);
+    RedisContext context =
+        new RedisContext(
+            http.shared(),
+            asked,
+            store::bundle,
+            Map.of(),
+            metrics,
+            new SubscriptionFence(() -> false));
     return new RequestQueue(context, session, replies, () -> {});
   }
 
