@@ -100,7 +100,7 @@ public final class HttpEndpoint {
     this.gate =
         new ConnectionGate(
             settings.limits(),
-            (connection, beginTurn) -> open(connection, opener),
+            (connection, extraTurn) -> open(connection, opener),
             context.metrics()::connectionRefused);
 
     showGauges();

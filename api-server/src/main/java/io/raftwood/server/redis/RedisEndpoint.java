@@ -181,7 +181,7 @@ public final class RedisEndpoint {
         context.shared().settings().limits(), this::open, context.metrics()::connectionRefused);
   }
 
-  private void open(StreamConnection connection, Runnable beginTurn) {
+  private void open(StreamConnection connection, Runnable extraTurn) {
     InetSocketAddress client = connection.getPeerAddress(InetSocketAddress.class);
     InetSocketAddress node = connection.getLocalAddress(InetSocketAddress.class);
     if (client == null || node == null) {
@@ -205,7 +205,7 @@ public final class RedisEndpoint {
           clients.remove(session);
           session.executor().execute(opened::closed);
         });
-    opened.start(beginTurn);
+    opened.start(extraTurn);
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {

@@ -18,9 +18,13 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users, passwords, certificates: the rules of HTTP. */
 class RedisAccessTest {
@@ -243,6 +247,25 @@ class RedisAccessTest {
         .context()
         .getSocketFactory()
         .createSocket(InetAddress.getLoopbackAddress(), server.encryptedPort());
+  }
+
+  /** TLS may close the connection as soon as it reads the client's {@code close_notify}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  void aRequestThatArrivesWithTheEndOfTlsIsRun(String protocol) throws IOException {
+    SSLSocket socket = (SSLSocket) encrypted(TestCertificates.client("anna"));
+    socket.setEnabledProtocols(new String[] {protocol});
+    try (RespClient client = new RespClient(socket)) {
+      client.ask("PING");
+      CompletableFuture<Void> sent = new CompletableFuture<>();
+      server.occupyIoThreadUntil(sent);
+      try {
+        client.send("GET k\r\n").endInput();
+      } finally {
+        sent.complete(null);
+      }
+      assertThat(client.reply()).isEqualTo("$-1\r\n");
+    }
   }
 
   @Test

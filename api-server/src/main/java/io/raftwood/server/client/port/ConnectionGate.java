@@ -34,9 +34,9 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
   public interface Protocol {
     /**
      * Takes over {@code connection}. Once a read has drained its socket, it seems empty until the
-     * selector has seen more input, or {@code beginTurn} has run.
+     * selector has seen more input, or {@code extraTurn} has run.
      */
-    void open(StreamConnection connection, Runnable beginTurn);
+    void open(StreamConnection connection, Runnable extraTurn);
   }
 
   /**
@@ -97,7 +97,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     raw.setConduit(
         new LazySuspendConduit(turns, new ReadReadyHandler.ChannelListenerHandler<>(raw)));
     StreamConnection connection = layer.apply(socket);
-    inside.open(connection, turns::beginTurn);
+    inside.open(connection, turns::grantExtraTurn);
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();
     socket.setCloseListener(
         closed -> {

@@ -20,6 +20,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
   private static final int READS_PER_TURN = 4;
 
   private int readsLeft = READS_PER_TURN;
+  private int extraTurns;
 
   /** Requested wake-ups, which arrive as tasks and do not begin a new turn. */
   private int wakeups;
@@ -34,9 +35,12 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
     next.setReadReadyHandler(new Turns(reader));
   }
 
-  /** Allows reads again without waiting for the selector. */
-  void beginTurn() {
-    readsLeft = READS_PER_TURN;
+  /** Allows one more read without waiting for the selector, a few times for each turn. */
+  void grantExtraTurn() {
+    if (readsLeft == 0 && extraTurns < READS_PER_TURN) {
+      extraTurns++;
+      readsLeft = 1;
+    }
   }
 
   @Override
@@ -85,7 +89,8 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
       if (wakeups > 0) {
         wakeups--;
       } else {
-        beginTurn();
+        readsLeft = READS_PER_TURN;
+        extraTurns = 0;
       }
       reader.readReady();
     }

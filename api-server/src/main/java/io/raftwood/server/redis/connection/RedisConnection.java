@@ -81,19 +81,19 @@ public final class RedisConnection implements ClientConnection {
     return session;
   }
 
-  /** Starts to read; {@code beginTurn} allows a read for which the selector has not asked. */
-  public void start(Runnable beginTurn) {
+  /** Starts to read; {@code extraTurn} allows a read for which the selector has not asked. */
+  public void start(Runnable extraTurn) {
     calls.readInputBy(
         () -> {
-          if (connection.isOpen() && !inputEnded && !full) {
-            beginTurn.run();
-            read(this::proceed);
+          if (!inputEnded && !full) {
+            extraTurn.run();
+            read(false);
           }
         });
-    connection.getSourceChannel().getReadSetter().set(channel -> read(this::proceedAfterRound));
+    connection.getSourceChannel().getReadSetter().set(channel -> read(true));
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
     // A subscription may have arrived already, and must not wait for the next round.
-    read(this::proceedAfterRound);
+    read(true);
   }
 
   @Override
@@ -113,10 +113,16 @@ public final class RedisConnection implements ClientConnection {
   }
 
   /**
-   * Reads until the socket seems empty, as it does when this connection has had its turn. Runs
-   * {@code proceed} after each piece.
+   * Reads until the socket seems empty, as it does when this connection has had its turn.
+   *
+   * @param inRound whether other sockets of this selector round may be unread. They come in any
+   *     order, so only subscriptions begin at once: other requests must meet them at the {@link
+   *     SubscriptionFence}
    */
-  private void read(Runnable proceed) {
+  private void read(boolean inRound) {
+    if (!connection.isOpen()) {
+      return;
+    }
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     try {
       if (full) {
@@ -132,14 +138,34 @@ public final class RedisConnection implements ClientConnection {
           source.resumeReads();
           return;
         }
-        proceed.run();
-        full = calls.isFull();
-      } while (!full && (!inputEnded || unparsed.hasRemaining()));
-      source.suspendReads();
-      superviseBlocked();
+        if (inRound && !calls.isSubscriptionNext()) {
+          // TLS would read on, and a close_notify would close the connection first.
+          source.suspendReads();
+          session.executor().execute(this::readAfterRound);
+          return;
+        }
+      } while (proceedWithInput());
     } catch (IOException e) {
       close();
     }
+  }
+
+  private void readAfterRound() {
+    if (connection.isOpen() && proceedWithInput()) {
+      read(false);
+    }
+  }
+
+  /** Runs what has been read; false if reading pauses or has ended. */
+  private boolean proceedWithInput() {
+    proceed();
+    full = calls.isFull();
+    if (!full && (!inputEnded || unparsed.hasRemaining())) {
+      return true;
+    }
+    connection.getSourceChannel().suspendReads();
+    superviseBlocked();
+    return false;
   }
 
   /** Reads once; false if nothing has arrived. */
@@ -209,18 +235,6 @@ public final class RedisConnection implements ClientConnection {
     }
   }
 
-  /**
-   * The selector reports the sockets of one round in any order. Subscriptions begin at once and
-   * other requests after the round, so that these meet them at the {@link SubscriptionFence}.
-   */
-  private void proceedAfterRound() {
-    if (calls.isSubscriptionNext()) {
-      proceed();
-    } else {
-      session.executor().execute(this::proceed);
-    }
-  }
-
   /** Executes the requests that can run, and sends the replies. */
   private void proceed() {
     if (!connection.isOpen()) {
@@ -244,7 +258,7 @@ public final class RedisConnection implements ClientConnection {
     }
     if (full && !calls.isFull()) {
       full = false;
-      session.executor().execute(() -> read(this::proceed));
+      session.executor().execute(() -> read(false));
     }
   }
 

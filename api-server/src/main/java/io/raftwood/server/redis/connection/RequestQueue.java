@@ -151,7 +151,9 @@ public final class RequestQueue {
 
   /** Queues {@code call} again if subscriptions of the client's other connections go first. */
   private boolean waitsAtFence(ParsedRequest call) {
-    if (waiting.isFenced() || call.data().isEmpty() && !call.name().equals("exec")) {
+    boolean usesData =
+        session.transaction().isOpen() ? call.name().equals("exec") : call.data().isPresent();
+    if (!usesData || waiting.isFenced() || !session.user().isAdmitted()) {
       return false;
     }
     Optional<CompletableFuture<Void>> settled = context.fence().before(session, subscriptions);

@@ -2,13 +2,13 @@ package io.raftwood.server.redis.connection;
 
 import io.raftwood.server.redis.session.Session;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * Keeps a client's data requests behind the subscription commands that it has sent on other
@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * confirmation; here they take a commit, which the next request would overtake. Thread-safe.
  */
 public final class SubscriptionFence {
-  /**
-   * Bounds the work of one request. A node commits subscriptions in their order of arrival, so the
-   * latest ones stand for the rest.
-   */
-  private static final int CONNECTIONS_MAX = 16;
+  /** Bounds the work of one request. */
+  private static final int CONNECTIONS_MAX = 128;
+
+  /** Beyond this many, only connections with a command in flight stay listed. */
+  private static final int IDLE_MAX = 16;
 
   private final BooleanSupplier stalled;
 
@@ -43,14 +43,17 @@ public final class SubscriptionFence {
   }
 
   void add(Client client, SubscriptionRequests connection) {
-    recent.merge(
+    recent.compute(
         client,
-        List.of(connection),
-        (others, added) ->
-            Stream.concat(added.stream(), others.stream())
-                .distinct()
-                .limit(CONNECTIONS_MAX)
-                .toList());
+        (same, others) -> {
+          List<SubscriptionRequests> all = new ArrayList<>(List.of(connection));
+          for (SubscriptionRequests other : without(others, connection)) {
+            if (all.size() < (other.isInFlight() ? CONNECTIONS_MAX : IDLE_MAX)) {
+              all.add(other);
+            }
+          }
+          return all;
+        });
   }
 
   void remove(Client client, SubscriptionRequests connection) {
@@ -64,8 +67,8 @@ public final class SubscriptionFence {
 
   /** What a request of {@code session}, whose connection is {@code own}, has to wait for. */
   Optional<CompletableFuture<Void>> before(Session session, SubscriptionRequests own) {
-    List<SubscriptionRequests> all = recent.isEmpty() ? null : recent.get(Client.of(session));
-    List<SubscriptionRequests> others = all == null ? List.of() : without(all, own);
+    List<SubscriptionRequests> others =
+        recent.isEmpty() ? List.of() : without(recent.get(Client.of(session)), own);
     if (others.isEmpty() || stalled.getAsBoolean()) {
       return Optional.empty();
     }
@@ -76,6 +79,6 @@ public final class SubscriptionFence {
 
   private static List<SubscriptionRequests> without(
       List<SubscriptionRequests> all, SubscriptionRequests one) {
-    return all.stream().filter(other -> !other.equals(one)).toList();
+    return all == null ? List.of() : all.stream().filter(other -> !other.equals(one)).toList();
   }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs the subscribe and unsubscribe commands of one connection, and tells the {@link
  * SubscriptionFence} when they have taken effect. Confined to the connection's I/O thread, except
- * for {@link #settled}.
+ * for {@link #settled} and {@link #isInFlight}.
  */
 final class SubscriptionRequests {
   /** How many batches a waiter waits for: a long pipeline must not hold up other connections. */
@@ -41,7 +41,7 @@ final class SubscriptionRequests {
   private Optional<Client> listed = Optional.empty();
 
   /** The number of the first request of the batch in flight. */
-  private OptionalLong inFlight = OptionalLong.empty();
+  private volatile OptionalLong inFlight = OptionalLong.empty();
 
   private long batches;
   private long repliedNanos;
@@ -129,6 +129,10 @@ final class SubscriptionRequests {
   private void unlist() {
     listed.ifPresent(client -> sender.context().fence().remove(client, this));
     listed = Optional.empty();
+  }
+
+  boolean isInFlight() {
+    return inFlight.isPresent();
   }
 
   /** Completes when the subscription commands sent so far have taken effect; from any thread. */

@@ -148,6 +148,7 @@ class SubscriptionFenceTest {
         sent.complete(null);
       }
       assertThat(publisher.reply()).isEqualTo(":1\r\n");
+      listener.endInput().rest();
     }
   }
 
@@ -158,8 +159,34 @@ class SubscriptionFenceTest {
     sendAndHold("SUBSCRIBE news");
     assertThat(connect("carl").ask("GET", "k")).isEqualTo(NIL);
     assertThat(commands.ask("PING")).isEqualTo("+PONG\r\n");
+    commands.ask("MULTI");
+    assertThat(commands.ask("GET", "k")).isEqualTo("+QUEUED\r\n");
+    commands.ask("DISCARD");
     commands.ask("SELECT", "1");
     assertThat(commands.ask("GET", "k")).isEqualTo(NIL);
+  }
+
+  @Test
+  void aClientThatHasNotLoggedInIsRefusedAtOnce() throws IOException {
+    start(NEVER);
+    server.http.user("default", "secret", Role.READ);
+    subscriber = connect("default");
+    sendAndHold("SUBSCRIBE news");
+    assertThat(RespClient.askOnce(server.port(), "GET", "k")).startsWith("-NOAUTH ");
+  }
+
+  /** As the worker processes of one host do. */
+  @Test
+  void laterSubscribersDoNotDisplaceOneWhoseCommandsAreInFlight() throws IOException {
+    start(NEVER);
+    subscriber.ask("SUBSCRIBE", "old");
+    CompletableFuture<Void> commit = sendAndHold("UNSUBSCRIBE old\r\nSUBSCRIBE news");
+    for (int i = 0; i < 40; i++) {
+      connect("anna").ask("UNSUBSCRIBE");
+    }
+    assertWaits(commands, "PUBLISH news m");
+    commit.complete(null);
+    assertThat(commands.reply()).isEqualTo(":1\r\n");
   }
 
   @Test
@@ -199,7 +226,7 @@ class SubscriptionFenceTest {
     CompletableFuture<Void> commit = sendAndHold("SUBSCRIBE a\r\nUNSUBSCRIBE a\r\n".repeat(500));
     assertWaits(commands, "GET k");
     while (!commands.awaitInput(Duration.ofMillis(20))) {
-      assertThat(data.subscriptionUpdates()).isLessThan(900);
+      assertThat(data.subscriptionUpdates()).isLessThan(200);
       CompletableFuture<Void> previous = commit;
       commit = hold(() -> previous.complete(null));
     }
