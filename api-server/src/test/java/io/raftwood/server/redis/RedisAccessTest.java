@@ -256,9 +256,8 @@ class RedisAccessTest {
     SSLSocket socket = (SSLSocket) encrypted(TestCertificates.client("anna"));
     socket.setEnabledProtocols(new String[] {protocol});
     try (RespClient client = new RespClient(socket)) {
-      client.ask("PING");
       CompletableFuture<Void> sent = new CompletableFuture<>();
-      server.occupyIoThreadUntil(sent);
+      server.occupyIoThread(client, sent);
       try {
         client.send("GET k\r\n").endInput();
       } finally {

@@ -109,10 +109,16 @@ public final class TestRedis implements AutoCloseable {
     return new RespClient(port());
   }
 
-  /** Returns once the I/O thread of some client is blocked until {@code end} completes. */
-  public void occupyIoThreadUntil(CompletableFuture<Void> end) {
+  /** Returns once the I/O thread of {@code client} is blocked until {@code end} completes. */
+  public void occupyIoThread(RespClient client, CompletableFuture<Void> end) throws IOException {
+    long id = Long.parseLong(client.ask("CLIENT", "ID").substring(1).strip());
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    Executor thread = endpoint.clients().sessions().iterator().next().executor();
+    Executor thread =
+        endpoint.clients().sessions().stream()
+            .filter(session -> session.id() == id)
+            .findAny()
+            .orElseThrow()
+            .executor();
     thread.execute(
         () -> {
           begun.complete(null);

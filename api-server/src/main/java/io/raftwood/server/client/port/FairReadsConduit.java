@@ -19,8 +19,11 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
   /** Enough for the selector to cost little beside the reads of a large value. */
   private static final int READS_PER_TURN = 4;
 
+  /** Not a number of reads: a busy thread may take many short requests in extra turns in a row. */
+  private static final int EXTRA_TURN_BYTES = 16 << 10;
+
   private int readsLeft = READS_PER_TURN;
-  private int extraTurns;
+  private long bytesSinceSelected;
 
   /** Requested wake-ups, which arrive as tasks and do not begin a new turn. */
   private int wakeups;
@@ -35,10 +38,9 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
     next.setReadReadyHandler(new Turns(reader));
   }
 
-  /** Allows one more read without waiting for the selector, a few times for each turn. */
+  /** Allows one more read without waiting for the selector, unless much was read since that ran. */
   void grantExtraTurn() {
-    if (readsLeft == 0 && extraTurns < READS_PER_TURN) {
-      extraTurns++;
+    if (readsLeft == 0 && bytesSinceSelected < EXTRA_TURN_BYTES) {
       readsLeft = 1;
     }
   }
@@ -72,6 +74,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
   /** A read that does not fill the buffer has drained the socket: another would waste a syscall. */
   private void note(long count, boolean bufferLeft) {
     if (count > 0) {
+      bytesSinceSelected += count;
       readsLeft = bufferLeft ? 0 : readsLeft - 1;
     }
   }
@@ -90,7 +93,7 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
         wakeups--;
       } else {
         readsLeft = READS_PER_TURN;
-        extraTurns = 0;
+        bytesSinceSelected = 0;
       }
       reader.readReady();
     }

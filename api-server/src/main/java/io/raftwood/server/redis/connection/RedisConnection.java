@@ -92,8 +92,7 @@ public final class RedisConnection implements ClientConnection {
         });
     connection.getSourceChannel().getReadSetter().set(channel -> read(true));
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
-    // A subscription may have arrived already, and must not wait for the next round.
-    read(true);
+    connection.getSourceChannel().resumeReads();
   }
 
   @Override

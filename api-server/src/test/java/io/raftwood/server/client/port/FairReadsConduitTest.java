@@ -13,9 +13,9 @@ import org.xnio.conduits.ReadReadyHandler;
 import org.xnio.conduits.StreamSourceConduit;
 
 class FairReadsConduitTest {
-  private final ByteBuffer buffer = ByteBuffer.allocate(16);
+  private final ByteBuffer buffer = ByteBuffer.allocate(1024);
   private final List<ReadReadyHandler> selector = new ArrayList<>();
-  private int available = 1;
+  private int available = 256;
 
   /** Two connections that grant each other turns must not keep their thread from the selector. */
   @Test
@@ -24,11 +24,11 @@ class FairReadsConduitTest {
     reads.setReadReadyHandler(fake(ReadReadyHandler.class, (proxy, method, arguments) -> null));
     for (int round = 0; round < 2; round++) {
       selector.get(0).readReady();
-      assertThat(List.of(reads.read(buffer), reads.read(buffer))).containsExactly(1, 0);
+      assertThat(List.of(reads.read(buffer), reads.read(buffer))).containsExactly(256, 0);
       available = 0;
       assertThat(readInExtraTurns(reads)).isZero();
-      available = 1;
-      assertThat(readInExtraTurns(reads)).isEqualTo(4);
+      available = 256;
+      assertThat(readInExtraTurns(reads)).isEqualTo((16 << 10) - 256);
     }
   }
 

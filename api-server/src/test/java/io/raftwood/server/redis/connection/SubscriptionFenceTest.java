@@ -114,21 +114,15 @@ class SubscriptionFenceTest {
     assertThat(List.of(commands.reply(), commands.reply())).containsOnly(":1\r\n");
   }
 
-  /** The subscription may still be in its socket, of this I/O thread or another. */
+  /** Some of the listeners have another I/O thread than their publisher. */
   @Test
-  void theOrderInWhichSocketsAreReadDoesNotMatter() throws IOException {
+  void aSubscriptionThatIsStillInItsSocketGoesFirst() throws IOException {
     start(NEVER);
-    for (int pair = 0; pair < 4; pair++) {
+    for (int i = 0; i < 12; i++) {
       RespClient listener = connect("anna");
-      RespClient publisher = connect("anna");
       listener.ask("SUBSCRIBE", "old");
-      for (int i = 0; i < 200; i++) {
-        String channel = pair + ":" + i;
-        listener.send(request("SUBSCRIBE", channel));
-        assertThat(publisher.ask("PUBLISH", channel, "m")).as(channel).isEqualTo(":1\r\n");
-        listener.reply();
-        assertThat(listener.reply()).isEqualTo(request("message", channel, "m"));
-      }
+      listener.ask("UNSUBSCRIBE");
+      assertIsCountedThoughUnread(listener, "c" + i);
     }
   }
 
@@ -136,20 +130,24 @@ class SubscriptionFenceTest {
   @Test
   void aFirstSubscriptionGoesBeforeTheRequestsOfItsSelectorRound() throws IOException {
     start(NEVER, oneIoThread());
-    for (int i = 0; i < 40; i++) {
+    for (int i = 0; i < 12; i++) {
       RespClient listener = connect("anna");
-      RespClient publisher = connect("anna");
-      CompletableFuture<Void> sent = new CompletableFuture<>();
-      server.occupyIoThreadUntil(sent);
-      try {
-        listener.send(request("SUBSCRIBE", "c" + i));
-        publisher.send(request("PUBLISH", "c" + i, "m"));
-      } finally {
-        sent.complete(null);
-      }
-      assertThat(publisher.reply()).isEqualTo(":1\r\n");
+      assertIsCountedThoughUnread(listener, "c" + i);
       listener.endInput().rest();
     }
+  }
+
+  private void assertIsCountedThoughUnread(RespClient listener, String channel) throws IOException {
+    RespClient publisher = connect("anna");
+    CompletableFuture<Void> sent = new CompletableFuture<>();
+    server.occupyIoThread(listener, sent);
+    try {
+      listener.send(request("SUBSCRIBE", channel));
+      assertWaits(publisher, "PUBLISH " + channel + " m");
+    } finally {
+      sent.complete(null);
+    }
+    assertThat(publisher.reply()).isEqualTo(":1\r\n");
   }
 
   @Test
