@@ -11,7 +11,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.settings.HttpSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,19 +46,8 @@ class BusyConnectionTest {
   }
 
   private static HttpSettings oneThread(boolean tls) {
-    HttpSettings usual = TestServer.settings();
-    return new HttpSettings(
-        usual.host(),
-        usual.port(),
-        1,
-        usual.limits(),
-        usual.timeouts(),
-        usual.dialect(),
-        usual.trees(),
-        usual.access(),
-        usual.slow(),
-        tls ? Optional.of(TestServer.https(false)) : Optional.empty(),
-        usual.watch());
+    HttpSettings plain = TestServer.oneIoThread();
+    return tls ? plain.with(TestServer.https(false)) : plain;
   }
 
   /** With each get the busy client sends as much again; with the first, the other one a put. */

@@ -104,6 +104,23 @@ public final class TestServer implements AutoCloseable {
     return HttpSettings.of("127.0.0.1", 0);
   }
 
+  /** Like {@link #settings}, but all connections share one I/O thread. */
+  public static HttpSettings oneIoThread() {
+    HttpSettings usual = settings();
+    return new HttpSettings(
+        usual.host(),
+        usual.port(),
+        1,
+        usual.limits(),
+        usual.timeouts(),
+        usual.dialect(),
+        usual.trees(),
+        usual.access(),
+        usual.slow(),
+        usual.https(),
+        usual.watch());
+  }
+
   /** A port for TLS beside the plain one. */
   public static HttpsSettings https(boolean clientCertificates) {
     TlsIdentity node = TlsIdentity.load(TestCertificates.node("n1"));

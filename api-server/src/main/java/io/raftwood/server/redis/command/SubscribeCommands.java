@@ -21,6 +21,7 @@ import io.raftwood.server.redis.session.Subscriptions;
 import io.raftwood.server.redis.session.UnknownCommand;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,20 +42,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
   private static final Duration SENTINEL_PATIENCE = Duration.ofSeconds(1);
 
   /** The kind of topics that each command takes, by the command's name. */
-  private static final Map<String, Kind> KINDS =
-      Map.of(
-          "subscribe",
-          Kind.CHANNEL,
-          "unsubscribe",
-          Kind.CHANNEL,
-          "psubscribe",
-          Kind.PATTERN,
-          "punsubscribe",
-          Kind.PATTERN,
-          "ssubscribe",
-          Kind.SHARD,
-          "sunsubscribe",
-          Kind.SHARD);
+  private static final Map<String, Kind> KINDS = kindsByCommand();
 
   /** The commands; they check the user themselves. */
   public List<LocalCommand> all() {
@@ -66,6 +54,15 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     }
     all.add(command("reset", 1, this::reset).within(Within.AT_ONCE));
     return all;
+  }
+
+  private static Map<String, Kind> kindsByCommand() {
+    Map<String, Kind> kinds = new HashMap<>();
+    for (Kind kind : Kind.values()) {
+      kinds.put(subscribe(kind), kind);
+      kinds.put(unsubscribe(kind), kind);
+    }
+    return Map.copyOf(kinds);
   }
 
   private static LocalCommand command(String name, int arity, LocalCommand.Body body) {

@@ -129,7 +129,7 @@ class SubscriptionFenceTest {
   /** No connection is known to subscribe, and the selector reports both sockets in any order. */
   @Test
   void aFirstSubscriptionGoesBeforeTheRequestsOfItsSelectorRound() throws IOException {
-    start(NEVER, oneIoThread());
+    start(NEVER, TestServer.oneIoThread());
     for (int i = 0; i < 12; i++) {
       RespClient listener = connect("anna");
       assertIsCountedThoughUnread(listener, "c" + i);
@@ -295,22 +295,6 @@ class SubscriptionFenceTest {
     start(NEVER);
     sendAndHold("SUBSCRIBE +switch-master\r\nSUBSCRIBE news");
     assertThat(subscriber.reply()).endsWith("\n+switch-master\r\n:1\r\n");
-  }
-
-  private static HttpSettings oneIoThread() {
-    HttpSettings usual = TestServer.settings();
-    return new HttpSettings(
-        usual.host(),
-        usual.port(),
-        1,
-        usual.limits(),
-        usual.timeouts(),
-        usual.dialect(),
-        usual.trees(),
-        usual.access(),
-        usual.slow(),
-        usual.https(),
-        usual.watch());
   }
 
   private CompletableFuture<Void> sendAndHold(String requests) {
