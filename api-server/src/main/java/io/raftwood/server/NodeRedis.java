@@ -2,7 +2,6 @@ package io.raftwood.server;
 
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.NodeHealth;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
@@ -11,6 +10,7 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.Deadline;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
 import io.raftwood.redis.pubsub.PubSub;
@@ -19,12 +19,12 @@ import io.raftwood.redis.store.KeyedTransactions;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
-import io.raftwood.server.admin.NodeAdmin;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.member.NodeSubscriptions;
 import io.raftwood.server.redis.RedisEndpoint;
+import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.replica.LeaderRedisStore;
 import io.raftwood.server.route.DataGroupClient;
@@ -46,10 +46,16 @@ final class NodeRedis {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRedis.class);
   private static final Duration LAST_SETTLEMENT = Duration.ofSeconds(3);
 
+  /** Time for Sentinel's events to reach their subscribers, and for those to reconnect. */
+  private static final Duration CLIENTS_MOVE = Duration.ofSeconds(1);
+
   private final NodeReplication node;
   private final EventFeed events;
   private final Blocking blocking;
+  private final PubSub pubSub;
   private final RedisEndpoint endpoint;
+  private final NodeFailover failover;
+  private final SentinelPort sentinel;
 
   private record WithBlocking(RedisStore store, Optional<Blocking> blocking)
       implements DelegatingRedisStore {}
@@ -61,7 +67,9 @@ final class NodeRedis {
       RequestRouter router,
       EventFeed events,
       HttpEndpoint http,
-      NodeAdmin admin) {
+      NodeFailover failover) {
+    this.failover = failover;
+    sentinel = new SentinelPort(failover.election, config.redis().masterName());
     this.node = node;
     this.events = events;
     KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
@@ -77,14 +85,15 @@ final class NodeRedis {
     blocking = new Blocking(host, config.redis().redeliver());
     node.runtime.serve(PeerMessageKind.WAITS, blocking);
     registerMetrics();
+    pubSub = pubSub(router, groups);
     endpoint =
         new RedisEndpoint(
             ConfigTranslation.redis(config, identity),
             http.shared(),
             store(config, router, groups),
-            pubSub(router, groups),
+            pubSub,
             router::bundle,
-            view(admin),
+            view(),
             node.registry);
     http.serveRedis(new RedisGateway(endpoint));
   }
@@ -102,7 +111,7 @@ final class NodeRedis {
   }
 
   private PubSub pubSub(RequestRouter router, KvGroups groups) {
-    PubSub pubSub =
+    PubSub made =
         new PubSub(
             new PubSub.Node(
                 node.subscriptions.self(),
@@ -111,17 +120,19 @@ final class NodeRedis {
                 router,
                 events,
                 node.runtime.ticker()));
-    node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(pubSub));
-    return pubSub;
+    node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(made));
+    return made;
   }
 
-  private NodeView view(NodeAdmin admin) {
+  private NodeView view() {
     return new NodeView(
-        () -> HealthCheck.passWithoutCache(admin.readiness()),
+        failover.ready,
+        failover.contact::isCutOff,
         () ->
             node.board.vitals().stream()
                 .filter(NodeHealth::up)
                 .map(NodeHealth::node)
+                .filter(name -> !failover.election.isStopping(name))
                 .collect(Collectors.toSet()),
         node.machines.expiredKeys()::sum,
         node.levels::likelyLevel);
@@ -165,16 +176,29 @@ final class NodeRedis {
 
   /** Opens the ports, once HTTP has started. */
   void start() throws IOException {
-    endpoint.start();
-    endpoint.port().ifPresent(port -> LOG.info("port {} for Redis clients is open", port));
-    endpoint
-        .encryptedPort()
-        .ifPresent(port -> LOG.info("port {} for Redis clients over TLS is open", port));
+    endpoint.start(sentinel);
+    for (RedisEndpoint.Kind kind : RedisEndpoint.Kind.values()) {
+      endpoint
+          .port(kind)
+          .ifPresent(port -> LOG.info("port {} for {} is open", port, kind.clients()));
+    }
+    failover.start(endpoint, pubSub);
+  }
+
+  /** Blocks until Sentinel names another node; returns when its clients should have followed. */
+  Deadline awaitSuccessor() {
+    failover.awaitSuccessor();
+    boolean moving =
+        endpoint.clients().size() > 0
+            && view().heard().get().stream()
+                .anyMatch(name -> !name.equals(node.subscriptions.self()));
+    return Deadline.after(moving ? CLIENTS_MOVE : Duration.ZERO);
   }
 
   /** Closes the ports, before HTTP stops. Blocks. */
   void stop(Duration grace) throws InterruptedException {
     endpoint.stop(grace);
     blocking.close(LAST_SETTLEMENT);
+    failover.close();
   }
 }

@@ -51,9 +51,10 @@ public final class ServerMain {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     CompletableFuture<Void> signal = new CompletableFuture<>();
     CompletableFuture<JoinOutcome.Refused> removal = new CompletableFuture<>();
-    Thread hook = new Thread(() -> stopBySignal(signal, stopped), "stop-signal");
+    Duration limit = STOP_TIME.plus(config.config().node().drainDelay());
+    Thread hook = new Thread(() -> stopBySignal(signal, stopped, limit), "stop-signal");
     Runtime.getRuntime().addShutdownHook(hook);
-    removal.thenRun(() -> new Thread(() -> stopByRemoval(stopped), "stop-removal").start());
+    removal.thenRun(() -> new Thread(() -> stopByRemoval(stopped, limit), "stop-removal").start());
     int code = EXIT_CANNOT_START;
     try {
       code = runNode(config, signal, removal);
@@ -141,13 +142,13 @@ public final class ServerMain {
 
   /** The process must live until the node has stopped: signals end it when the hooks return. */
   private static void stopBySignal(
-      CompletableFuture<Void> signal, CompletableFuture<Void> stopped) {
+      CompletableFuture<Void> signal, CompletableFuture<Void> stopped, Duration limit) {
     signal.complete(null);
-    awaitStop(stopped, STOP_TIME);
+    awaitStop(stopped, limit);
   }
 
-  private static void stopByRemoval(CompletableFuture<Void> stopped) {
-    if (!awaitStop(stopped, STOP_TIME)) {
+  private static void stopByRemoval(CompletableFuture<Void> stopped, Duration limit) {
+    if (!awaitStop(stopped, limit)) {
       Runtime.getRuntime().halt(EXIT_REFUSED);
     }
   }

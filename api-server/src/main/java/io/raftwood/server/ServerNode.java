@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.raftwood.admin.HealthCheck;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
@@ -10,6 +11,7 @@ import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.raft.Deadline;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.DivergenceAlarms;
@@ -39,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +63,7 @@ public final class ServerNode implements AutoCloseable {
   public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT, NodeSeeds.DIRECTORY);
 
   private static final Duration DRAIN_TIME = Duration.ofSeconds(10);
+  private static final long POLL_NANOS = 10_000_000;
 
   private final NodeReplication node;
   private final WarmUp warmUp;
@@ -67,7 +71,9 @@ public final class ServerNode implements AutoCloseable {
   private final NodeFeeds feeds;
   private final BackupViews backups;
   private final HttpEndpoint http;
+  private final NodeFailover failover;
   private final NodeRedis redis;
+  private final Duration drainDelay;
 
   /**
    * Opens what the node needs; nothing is served yet.
@@ -81,7 +87,7 @@ public final class ServerNode implements AutoCloseable {
     Optional<TlsIdentity> identity = ConfigTranslation.identity(config.tls());
     node = new NodeReplication(config, identity, endings);
     warmUp = new WarmUp(config.node().dataDir(), config.node().warmUp(), node.runtime);
-    handover = new LeadershipHandover(node.replicas, node.board.warming()::contains);
+    drainDelay = config.node().drainDelay();
     RequestRouter router = node.route(config, warmUp);
     feeds =
         NodeFeeds.start(
@@ -95,7 +101,11 @@ public final class ServerNode implements AutoCloseable {
     http =
         new HttpEndpoint(
             ConfigTranslation.http(config, identity), stores(router, alarms), admin, node.registry);
-    redis = new NodeRedis(config, identity, node, router, feeds.events(), http, admin);
+    failover =
+        new NodeFailover(
+            config, node, () -> HealthCheck.passWithoutCache(admin.readiness()), endings);
+    redis = new NodeRedis(config, identity, node, router, feeds.events(), http, failover);
+    handover = new LeadershipHandover(node.replicas, node.board, failover.election::isStopping);
   }
 
   private Stores stores(RequestRouter router, DivergenceAlarms alarms) {
@@ -141,12 +151,18 @@ public final class ServerNode implements AutoCloseable {
         .thenApply(node.cache::entered);
   }
 
-  /** Transfers leadership and lets requests in flight finish. Blocks. */
+  /** Sends clients and leadership elsewhere, while the node still serves. Blocks. */
   void drain() {
-    if (!warmUp.isInProgress()) {
-      handover.awaitWarmSuccessors();
-    }
+    handover.awaitSuccessors(!warmUp.isInProgress());
+    Deadline delay = Deadline.after(drainDelay);
     http.drain();
+    failover.beginStop();
+    handover.run();
+    Deadline moved = redis.awaitSuccessor();
+    while (!delay.passed() || !moved.passed()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    // An election or a preference may have brought leadership back meanwhile.
     handover.run();
     node.membership.reportNow();
   }

@@ -41,7 +41,9 @@ public enum PeerMessageKind {
   /** What the receiver's wall clock says. */
   WALL_CLOCK(18),
   /** How far the time of a group that the receiver leads lags, or a step over that lag. */
-  GROUP_TIME(19);
+  GROUP_TIME(19),
+  /** The sender's ports for Redis clients, its state, and the master that its Sentinel names. */
+  SENTINEL_HELLO(34);
 
   private final int tag;
 

@@ -48,6 +48,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
           RaftConfig.HOST,
           RaftConfig.PORT,
           RedisConfig.PORT,
+          RedisConfig.SENTINEL_PORT,
           ClusterConfig.INITIAL_NODES,
           ClusterConfig.DATA_GROUPS,
           LogConfig.FILE);
@@ -134,18 +135,22 @@ record DevCluster(List<DevNode> nodes, int groups) {
    * @throws ConfigException when a flag or variable cannot be used
    */
   void write(Map<String, String> environment, List<String> flags) {
-    write(environment, flags, Map.of());
+    write(environment, flags, Map.of(), Map.of());
   }
 
-  /** Like {@link #write(Map, List)}, with Redis ports by node name; 0 = none. */
-  void write(Map<String, String> environment, List<String> flags, Map<String, Integer> redisPorts) {
+  /** Like {@link #write(Map, List)}, with Redis and Sentinel ports by node name; 0 = none. */
+  void write(
+      Map<String, String> environment,
+      List<String> flags,
+      Map<String, Integer> redisPorts,
+      Map<String, Integer> sentinelPorts) {
     requireUsable(flags);
     Map<String, String> visible = new HashMap<>(environment);
     visible.keySet().removeAll(ownedVariables());
     try {
       for (DevNode node : nodes) {
         Files.createDirectories(node.dir());
-        Files.writeString(node.configFile(), yaml(node, flags, redisPorts));
+        Files.writeString(node.configFile(), yaml(node, flags, redisPorts, sentinelPorts));
         ConfigLoader.load(Optional.of(node.configFile()), visible, List.of());
       }
     } catch (IOException e) {
@@ -176,7 +181,11 @@ record DevCluster(List<DevNode> nodes, int groups) {
         .anyMatch(node -> Files.exists(node.dataDir()) || Files.exists(node.logFile()));
   }
 
-  private String yaml(DevNode node, List<String> flags, Map<String, Integer> redisPorts) {
+  private String yaml(
+      DevNode node,
+      List<String> flags,
+      Map<String, Integer> redisPorts,
+      Map<String, Integer> sentinelPorts) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put(NodeConfig.NAME.key(), node.name());
     values.put(NodeConfig.DATA_DIR.key(), node.dataDir().toString());
@@ -186,6 +195,9 @@ record DevCluster(List<DevNode> nodes, int groups) {
     values.put(RaftConfig.PORT.key(), Integer.toString(node.node().raft().port()));
     if (redisPorts.containsKey(node.name())) {
       values.put(RedisConfig.PORT.key(), redisPorts.get(node.name()).toString());
+    }
+    if (sentinelPorts.containsKey(node.name())) {
+      values.put(RedisConfig.SENTINEL_PORT.key(), sentinelPorts.get(node.name()).toString());
     }
     values.put(
         ClusterConfig.INITIAL_NODES.key(),

@@ -88,6 +88,14 @@ public final class DevCommand implements Runnable {
               + " whose port is in use runs without one.")
   private Optional<Integer> redisPort = Optional.empty();
 
+  @Option(
+      names = "--sentinel-port",
+      paramLabel = "P",
+      description =
+          "Sentinel port of the first node; the others follow (default: 26379; 0 = none). A node"
+              + " whose port is in use runs without one.")
+  private Optional<Integer> sentinelPort = Optional.empty();
+
   @Option(names = "--fresh", description = "Delete the cluster in the directory first.")
   private boolean fresh;
 
@@ -240,14 +248,19 @@ public final class DevCommand implements Runnable {
               shape.httpPort(),
               shape.raftPort()));
     }
-    int firstRedisPort = DevRedisPorts.first(redisPort, old);
+    int firstRedisPort = DevRedisPorts.REDIS.first(redisPort, old);
+    int firstSentinelPort = DevRedisPorts.SENTINEL.first(sentinelPort, old);
     DevCluster cluster = DevCluster.plan(dir(), wanted);
     DevCluster.requireUsable(flags);
     boolean kept = old.isPresent();
     DevProcesses.requireFreePorts(cluster.nodes(), () -> otherPorts(wanted, kept));
     discarded.ifPresent(DevCluster::delete);
-    redisPorts = DevRedisPorts.choose(cluster, firstRedisPort, err());
-    cluster.write(context.environment(), flags, redisPorts);
+    redisPorts = DevRedisPorts.REDIS.choose(cluster, firstRedisPort, err());
+    cluster.write(
+        context.environment(),
+        flags,
+        redisPorts,
+        DevRedisPorts.besides(redisPorts, cluster, firstSentinelPort, err()));
     return cluster;
   }
 

@@ -4,37 +4,52 @@ import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.RedisConfig;
+import io.raftwood.server.config.Setting;
 import java.io.PrintWriter;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** The assignment of Redis ports to the nodes of a development cluster. */
-final class DevRedisPorts {
-  /** The default port of Redis. */
-  private static final int USUAL = 6379;
+/** The assignment of Redis and Sentinel ports to the nodes of a development cluster. */
+enum DevRedisPorts {
+  REDIS(RedisConfig.PORT, 6379, "port for Redis clients", "--redis-port"),
+  SENTINEL(RedisConfig.SENTINEL_PORT, 26_379, "Sentinel port", "--sentinel-port");
 
-  private DevRedisPorts() {}
+  @SuppressWarnings("ImmutableEnumChecker") // A setting never changes.
+  private final Setting<Integer> setting;
+
+  private final int usual;
+  private final String what;
+  private final String option;
+
+  DevRedisPorts(Setting<Integer> setting, int usual, String what, String option) {
+    this.setting = setting;
+    this.usual = usual;
+    this.what = what;
+    this.option = option;
+  }
 
   /** The first node's port: the requested one, else that of the last start, else the default. */
-  static int first(Optional<Integer> asked, Optional<DevCluster> old) {
-    asked.ifPresent(RedisConfig.PORT::require);
-    return asked.or(() -> old.flatMap(DevRedisPorts::last)).orElse(USUAL);
+  int first(Optional<Integer> asked, Optional<DevCluster> old) {
+    asked.ifPresent(setting::require);
+    return asked.or(() -> old.flatMap(this::last)).orElse(usual);
   }
 
   /** Reads the last start's base port. A file omits a port that was in use, and has 0 for none. */
-  private static Optional<Integer> last(DevCluster cluster) {
+  private Optional<Integer> last(DevCluster cluster) {
     List<DevNode> nodes = cluster.nodes();
     for (int i = 0; i < nodes.size(); i++) {
       LoadedConfig file =
           ConfigLoader.load(Optional.of(nodes.get(i).configFile()), Map.of(), List.of());
-      int port = file.config().redis().port();
+      int port = file.config().redis().bound(setting);
       if (port > i) {
         return Optional.of(port - i);
       }
       if (file.settings().stream()
-          .anyMatch(one -> one.setting().equals(RedisConfig.PORT) && !one.isDefault())) {
+          .anyMatch(one -> one.setting().equals(setting) && !one.isDefault())) {
         return Optional.of(0);
       }
     }
@@ -42,7 +57,23 @@ final class DevRedisPorts {
   }
 
   /** Assigns ports from {@code first} on (0 = none); reports those in use to {@code err}. */
-  static Map<String, Integer> choose(DevCluster cluster, int first, PrintWriter err) {
+  Map<String, Integer> choose(DevCluster cluster, int first, PrintWriter err) {
+    return choose(cluster, first, name -> true, List.of(), err);
+  }
+
+  /** Assigns Sentinel ports, to the nodes that have one of the {@code redis} ports. */
+  static Map<String, Integer> besides(
+      Map<String, Integer> redis, DevCluster cluster, int first, PrintWriter err) {
+    return SENTINEL.choose(
+        cluster, first, name -> redis.getOrDefault(name, 0) > 0, redis.values(), err);
+  }
+
+  private Map<String, Integer> choose(
+      DevCluster cluster,
+      int first,
+      Predicate<String> wants,
+      Collection<Integer> taken,
+      PrintWriter err) {
     Map<String, Integer> chosen = new LinkedHashMap<>();
     if (first == 0) {
       cluster.nodes().forEach(node -> chosen.put(node.name(), 0));
@@ -50,14 +81,10 @@ final class DevRedisPorts {
     }
     int port = first;
     for (DevNode node : cluster.nodes()) {
-      if (isUsable(cluster, node, port)) {
+      if (wants.test(node.name()) && !taken.contains(port) && isUsable(cluster, node, port)) {
         chosen.put(node.name(), port);
-      } else {
-        err.println(
-            node.name()
-                + " has no port for Redis clients: "
-                + port
-                + " is taken; see --redis-port");
+      } else if (wants.test(node.name())) {
+        err.println(node.name() + " has no " + what + ": " + port + " is taken; see " + option);
       }
       port++;
     }

@@ -43,6 +43,18 @@ public record NodeConfig(SettingValues values) {
     return values.get(WARM_UP);
   }
 
+  public static final Setting<Duration> DRAIN_DELAY =
+      SECTION.add(
+          "node.drain-delay",
+          SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(5)),
+          "0s",
+          "How long a node that shuts down keeps serving after /readyz has begun to fail, so that"
+              + " proxies and Services can drop it. Its supervisor must allow for that.");
+
+  public Duration drainDelay() {
+    return values.get(DRAIN_DELAY);
+  }
+
   public static final Setting<Boolean> INSECURE =
       SECTION.add(
           "insecure",

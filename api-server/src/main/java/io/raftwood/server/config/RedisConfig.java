@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** The ports for clients of Redis, on the address of the HTTP port. */
@@ -27,6 +28,80 @@ public record RedisConfig(SettingValues values) {
 
   public int tlsPort() {
     return values.get(TLS_PORT);
+  }
+
+  public static final Setting<Integer> SENTINEL_PORT =
+      SECTION.add(
+          "redis.sentinel-port",
+          SettingTypes.integer(0, 65_535),
+          "0",
+          "Port of a Sentinel that names the same master at every node, usually 26379; 0 = none. Needs"
+              + " redis.port.");
+
+  public static final Setting<Integer> SENTINEL_TLS_PORT =
+      SECTION.add(
+          "redis.sentinel-tls-port",
+          SettingTypes.integer(0, 65_535),
+          "0",
+          "The same over TLS; 0 = none. It names the TLS ports, and needs redis.tls-port.");
+
+  public static final Setting<String> MASTER_NAME =
+      SECTION.add(
+          "redis.master-name",
+          SettingTypes.text("1..64 characters A-Za-z0-9_.-", InitialNode::isName),
+          "mymaster",
+          "The name of the master on the Sentinel ports. Must be the same on all nodes.");
+
+  public String masterName() {
+    return values.get(MASTER_NAME);
+  }
+
+  public static final Setting<Optional<String>> ANNOUNCE_HOST =
+      SECTION.add(
+          "redis.announce-host",
+          SettingTypes.optionalText(
+              "a host name or IPv4 address, or empty",
+              host -> Endpoint.isHost(host) && !host.equals("0.0.0.0")),
+          "",
+          "The host that the Sentinel ports give out for this node; empty = that of its HTTP address"
+              + " in the cluster.");
+
+  public Optional<String> announceHost() {
+    return values.get(ANNOUNCE_HOST);
+  }
+
+  private static final Map<Setting<Integer>, Setting<Integer>> ANNOUNCED =
+      Map.of(
+          PORT,
+          announcing(PORT),
+          TLS_PORT,
+          announcing(TLS_PORT),
+          SENTINEL_PORT,
+          announcing(SENTINEL_PORT),
+          SENTINEL_TLS_PORT,
+          announcing(SENTINEL_TLS_PORT));
+
+  private static Setting<Integer> announcing(Setting<Integer> port) {
+    return SECTION.add(
+        port.key().replace("redis.", "redis.announce-"),
+        SettingTypes.integer(0, 65_535),
+        "0",
+        "The port that the Sentinel ports give out in place of " + port.key() + "; 0 = that port.");
+  }
+
+  /** The value of {@code port}, one of the four ports above. */
+  public int bound(Setting<Integer> port) {
+    return values.get(port);
+  }
+
+  /** What Sentinel gives out for {@code port}; 0 if the node does not have it. */
+  public int announced(Setting<Integer> port) {
+    int other = values.get(ANNOUNCED.get(port));
+    return other > 0 && bound(port) > 0 ? other : bound(port);
+  }
+
+  public boolean hasSentinel() {
+    return bound(SENTINEL_PORT) > 0 || bound(SENTINEL_TLS_PORT) > 0;
   }
 
   public static final Setting<Optional<Boolean>> ALLOW_FLUSH =

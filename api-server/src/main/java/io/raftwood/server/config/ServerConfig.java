@@ -132,9 +132,33 @@ public record ServerConfig(
     taken.put(https.port(), HttpsConfig.PORT.key());
     taken.put(http.port(), HttpConfig.PORT.key());
     taken.put(raft.port(), RaftConfig.PORT.key());
-    requireFree(RedisConfig.PORT, redis.port(), taken);
-    taken.put(redis.port(), RedisConfig.PORT.key());
-    requireFree(RedisConfig.TLS_PORT, redis.tlsPort(), taken);
+    for (Setting<Integer> port :
+        List.of(
+            RedisConfig.PORT,
+            RedisConfig.TLS_PORT,
+            RedisConfig.SENTINEL_PORT,
+            RedisConfig.SENTINEL_TLS_PORT)) {
+      requireFree(port, redis.bound(port), taken);
+      taken.put(redis.bound(port), port.key());
+    }
+    requireFor(redis, RedisConfig.SENTINEL_PORT, redis.port() > 0, "redis.port, which it names");
+    requireFor(
+        redis,
+        RedisConfig.SENTINEL_PORT,
+        http.plainHost().equals(http.host()),
+        "http.plain: true; or use redis.sentinel-tls-port");
+    requireFor(
+        redis,
+        RedisConfig.SENTINEL_TLS_PORT,
+        redis.tlsPort() > 0,
+        "redis.tls-port, which it names");
+  }
+
+  private static void requireFor(
+      RedisConfig redis, Setting<Integer> port, boolean given, String what) {
+    if (redis.bound(port) > 0 && !given) {
+      throw new ConfigException(port.key() + ": '" + redis.bound(port) + "' needs " + what);
+    }
   }
 
   private static void requireFree(Setting<Integer> setting, int port, Map<Integer, String> taken) {

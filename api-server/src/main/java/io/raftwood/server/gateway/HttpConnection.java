@@ -44,7 +44,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     this.ended = ended;
     this.replies = new ReplyWriter(context.metrics().statistics()::error);
     this.calls = new RequestQueue(context, session, replies, this::proceed);
-    calls.blocking().noticeClosingBy(() -> over);
+    calls.blocking().noticeClosingBy(() -> over, () -> {});
   }
 
   @Override

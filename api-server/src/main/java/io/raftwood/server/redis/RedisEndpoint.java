@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
+import io.raftwood.redis.blocking.BlockedCall;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.RedisStore;
@@ -31,6 +32,8 @@ import io.raftwood.server.redis.connection.RedisConnection;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.connection.SubscriptionFence;
 import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
 import io.raftwood.server.redis.session.NodeView;
@@ -43,11 +46,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
@@ -63,6 +70,8 @@ public final class RedisEndpoint {
 
   private static final Bytes USE_TLS = Bytes.utf8("-ERR this port speaks TLS\r\n");
 
+  private static final Bytes FULL = Bytes.utf8("-ERR max number of clients reached\r\n");
+
   private final RedisSettings settings;
   private final RedisContext context;
   private final NodeView view;
@@ -70,8 +79,25 @@ public final class RedisEndpoint {
   private final ClientRegistry clients;
   private final NodeScripts scripts = new NodeScripts();
 
-  private Optional<ClientPorts.Port> plain = Optional.empty();
-  private Optional<ClientPorts.Port> encrypted = Optional.empty();
+  private final Map<Kind, ClientPorts.Port> ports = new EnumMap<>(Kind.class);
+
+  /** The ports that a node can have. */
+  public enum Kind {
+    REDIS("Redis clients"),
+    REDIS_TLS("Redis clients over TLS"),
+    SENTINEL("clients of Sentinel"),
+    SENTINEL_TLS("clients of Sentinel over TLS");
+
+    private final String clients;
+
+    Kind(String clients) {
+      this.clients = clients;
+    }
+
+    public String clients() {
+      return clients;
+    }
+  }
 
   /**
    * Composes the endpoint; binds nothing yet.
@@ -96,6 +122,7 @@ public final class RedisEndpoint {
     this.view =
         new NodeView(
             () -> node.ready().getAsBoolean() && !shared.isDraining(),
+            node.cutOff(),
             node.heard(),
             node.expiredKeys(),
             node.level());
@@ -142,8 +169,12 @@ public final class RedisEndpoint {
         Stream.concat(CommandTable.forms().stream(), own.stream().map(LocalCommand::form));
     own.add(CommandList.command(forms.toList()));
     own.addAll(ServerCommands.ofWebPages());
+    return byName(own);
+  }
+
+  private static Map<String, LocalCommand> byName(List<LocalCommand> commands) {
     Map<String, LocalCommand> byName = new HashMap<>();
-    own.forEach(command -> byName.put(command.form().name(), command));
+    commands.forEach(command -> byName.put(command.form().name(), command));
     return Map.copyOf(byName);
   }
 
@@ -165,23 +196,57 @@ public final class RedisEndpoint {
    *
    * @throws IOException when an address cannot be bound
    */
-  public void start() throws IOException {
-    ClientPorts ports = context.shared().ports();
-    if (settings.port().isPresent()) {
-      plain = Optional.of(ports.open(settings.host(), settings.port().getAsInt(), newGate()));
+  public void start(SentinelPort sentinel) throws IOException {
+    BiFunction<Session, Boolean, Consumer<ReplyWriter>> ofItself =
+        (session, encrypted) -> out -> SentinelCommands.announce(session, view, out);
+    listen(Kind.REDIS, Kind.REDIS_TLS, settings.redis(), new Protocol(context, false, ofItself));
+    RedisContext ofSentinel =
+        new RedisContext(
+            context.shared(),
+            context.store(),
+            context.bundles(),
+            byName(sentinel.commands()),
+            context.metrics(),
+            new SubscriptionFence(() -> false));
+    listen(
+        Kind.SENTINEL,
+        Kind.SENTINEL_TLS,
+        settings.sentinel(),
+        new Protocol(ofSentinel, true, sentinel::announcer));
+  }
+
+  /**
+   * What a port speaks.
+   *
+   * @param announcers make the source of Sentinel's events for a plain or an encrypted connection
+   */
+  private record Protocol(
+      RedisContext context,
+      boolean sentinel,
+      BiFunction<Session, Boolean, Consumer<ReplyWriter>> announcers) {}
+
+  private void listen(Kind plain, Kind encrypted, RedisSettings.Ports wanted, Protocol protocol)
+      throws IOException {
+    ClientPorts shared = context.shared().ports();
+    if (wanted.plain().isPresent()) {
+      ports.put(plain, shared.open(settings.host(), wanted.plain().getAsInt(), newGate(protocol)));
     }
-    if (settings.encrypted().isPresent()) {
-      encrypted = Optional.of(ports.openEncrypted(settings.encrypted().get(), USE_TLS, newGate()));
+    if (wanted.encrypted().isPresent()) {
+      ports.put(
+          encrypted, shared.openEncrypted(wanted.encrypted().get(), USE_TLS, newGate(protocol)));
     }
   }
 
   /** Each port has its own gate, with the connection limits of HTTP. */
-  private ConnectionGate newGate() {
+  private ConnectionGate newGate(Protocol protocol) {
     return new ConnectionGate(
-        context.shared().settings().limits(), this::open, context.metrics()::connectionRefused);
+        context.shared().settings().limits(),
+        (connection, extraTurn) -> open(protocol, connection, extraTurn),
+        context.metrics()::connectionRefused,
+        FULL);
   }
 
-  private void open(StreamConnection connection, Runnable extraTurn) {
+  private void open(Protocol protocol, StreamConnection connection, Runnable extraTurn) {
     InetSocketAddress client = connection.getPeerAddress(InetSocketAddress.class);
     InetSocketAddress node = connection.getLocalAddress(InetSocketAddress.class);
     if (client == null || node == null) {
@@ -190,14 +255,17 @@ public final class RedisEndpoint {
       return;
     }
     ConnectionUser user = context.shared().access().userOf(client, () -> handshake(connection));
-    String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
+    String bound = settings.redis().encrypted().map(HttpsSettings::host).orElse(settings.host());
     Session session =
         clients.newSession(
             connection.getIoThread(),
             client,
-            new LocalEndpoint(node, bound, () -> handshake(connection)),
+            new LocalEndpoint(node, bound, () -> handshake(connection), protocol.sentinel()),
             user);
-    RedisConnection opened = new RedisConnection(connection, context, view, session);
+    Consumer<ReplyWriter> announcer =
+        protocol.announcers().apply(session, connection instanceof SslConnection);
+    RedisConnection opened =
+        new RedisConnection(connection, protocol.context(), announcer, session);
     clients.add(opened);
     context.metrics().statistics().connected();
     connection.setCloseListener(
@@ -214,14 +282,18 @@ public final class RedisEndpoint {
         : Optional.empty();
   }
 
-  /** The port that {@link #start} bound, if there is one. */
-  public OptionalInt port() {
-    return plain.stream().mapToInt(ClientPorts.Port::number).findFirst();
+  /** The port of {@code kind} that {@link #start} bound, if there is one. */
+  public OptionalInt port(Kind kind) {
+    return ports.containsKey(kind) ? OptionalInt.of(ports.get(kind).number()) : OptionalInt.empty();
   }
 
-  /** The port for TLS that {@link #start} bound, if there is one. */
-  public OptionalInt encryptedPort() {
-    return encrypted.stream().mapToInt(ClientPorts.Port::number).findFirst();
+  /** Closes the connections that are blocked on keys of a group that is {@code lost}. */
+  public void closeBlocked(Predicate<String> lost) {
+    for (Session session : clients.sessions()) {
+      if (session.blockedCall().flatMap(BlockedCall::group).filter(lost).isPresent()) {
+        clients.kill(session);
+      }
+    }
   }
 
   /**
@@ -229,8 +301,7 @@ public final class RedisEndpoint {
    * then everything closes. Blocks.
    */
   public void stop(Duration grace) throws InterruptedException {
-    plain.ifPresent(ClientPorts.Port::close);
-    encrypted.ifPresent(ClientPorts.Port::close);
+    ports.values().forEach(ClientPorts.Port::close);
     clients.closeAll(grace);
   }
 }

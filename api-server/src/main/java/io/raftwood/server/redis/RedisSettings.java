@@ -8,9 +8,16 @@ import java.util.OptionalInt;
  * Settings of the Redis ports.
  *
  * @param host address to bind; a host name or an IP address
- * @param port 0..65535; 0 = any free port; absent = none
- * @param encrypted the port for TLS, if there is one
  * @param version of this build
  */
-public record RedisSettings(
-    String host, OptionalInt port, Optional<HttpsSettings> encrypted, String version) {}
+public record RedisSettings(String host, Ports redis, Ports sentinel, String version) {
+  /**
+   * The ports of one protocol.
+   *
+   * @param plain 0..65535; 0 = any free port; absent = none
+   * @param encrypted the port for TLS, if there is one
+   */
+  public record Ports(OptionalInt plain, Optional<HttpsSettings> encrypted) {
+    public static final Ports NONE = new Ports(OptionalInt.empty(), Optional.empty());
+  }
+}

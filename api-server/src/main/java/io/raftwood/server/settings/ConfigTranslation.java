@@ -24,6 +24,7 @@ import io.raftwood.server.config.HustdbConfig;
 import io.raftwood.server.config.RaftConfig;
 import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.config.Setting;
 import io.raftwood.server.config.StorageConfig;
 import io.raftwood.server.config.TlsConfig;
 import io.raftwood.server.config.WatchConfig;
@@ -116,14 +117,24 @@ public final class ConfigTranslation {
 
   /** The settings of the Redis ports, which follow the host and TLS settings of HTTP. */
   public static RedisSettings redis(ServerConfig config, Optional<TlsIdentity> identity) {
-    RedisConfig redis = config.redis();
     return new RedisSettings(
         config.http().plainHost(),
-        redis.port() > 0 ? OptionalInt.of(redis.port()) : OptionalInt.empty(),
-        identity
-            .filter(own -> redis.tlsPort() > 0)
-            .map(own -> encrypted(config, own, redis.tlsPort())),
+        ports(config, identity, RedisConfig.PORT, RedisConfig.TLS_PORT),
+        ports(config, identity, RedisConfig.SENTINEL_PORT, RedisConfig.SENTINEL_TLS_PORT),
         BuildVersion.text());
+  }
+
+  private static RedisSettings.Ports ports(
+      ServerConfig config,
+      Optional<TlsIdentity> identity,
+      Setting<Integer> plain,
+      Setting<Integer> tls) {
+    RedisConfig redis = config.redis();
+    return new RedisSettings.Ports(
+        redis.bound(plain) > 0 ? OptionalInt.of(redis.bound(plain)) : OptionalInt.empty(),
+        identity
+            .filter(own -> redis.bound(tls) > 0)
+            .map(own -> encrypted(config, own, redis.bound(tls))));
   }
 
   private static int perAddress(HttpConfig http) {

@@ -70,12 +70,12 @@ class DevPortsTest {
   void thatThereIsToBeNoPortForRedisIsRemembered() {
     DevCluster cluster = DevCluster.plan(directory, new DevCluster.Shape(2, 1, 10_000, 10_100));
     PrintWriter err = new PrintWriter(Writer.nullWriter());
-    cluster.write(Map.of(), List.of(), DevRedisPorts.choose(cluster, 0, err));
-    assertThat(DevRedisPorts.first(Optional.empty(), Optional.of(cluster))).isZero();
-    cluster.write(Map.of(), List.of(), Map.of("n2", 12_001));
-    assertThat(DevRedisPorts.first(Optional.empty(), Optional.of(cluster))).isEqualTo(12_000);
+    cluster.write(Map.of(), List.of(), DevRedisPorts.REDIS.choose(cluster, 0, err), Map.of());
+    assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isZero();
+    cluster.write(Map.of(), List.of(), Map.of("n2", 12_001), Map.of());
+    assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(12_000);
     cluster.write(Map.of(), List.of());
-    assertThat(DevRedisPorts.first(Optional.empty(), Optional.of(cluster))).isEqualTo(6379);
+    assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(6379);
   }
 
   private CliRun dev(int http, int raft) {

@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -62,12 +61,13 @@ public final class RedisFuzzTarget implements AutoCloseable {
   RedisFuzzTarget() throws IOException {
     context =
         new RedisEndpoint(
-                new RedisSettings("127.0.0.1", OptionalInt.empty(), Optional.empty(), "1.2.3"),
+                new RedisSettings(
+                    "127.0.0.1", RedisSettings.Ports.NONE, RedisSettings.Ports.NONE, "1.2.3"),
                 http.shared(),
                 (command, options) -> store.execute(command, options),
                 new InMemoryRedis().newPubSub("n1"),
                 new FakeRedisStore()::bundle,
-                new NodeView(() -> true, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
+                new NodeView(() -> true, () -> false, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())
             .context();
     inputs = new FuzzInput(forms());

@@ -10,6 +10,8 @@ import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.connection.RedisContext;
+import io.raftwood.server.redis.sentinel.MasterElection;
+import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
@@ -26,8 +29,11 @@ public final class TestRedis implements AutoCloseable {
   public final TestServer http;
   public final PrometheusRegistry registry = new PrometheusRegistry();
   final LongAdder expiredKeys = new LongAdder();
+  final AtomicLong nanos = new AtomicLong();
+  final MasterElection election = new MasterElection("n1", Duration.ofSeconds(3), nanos::get);
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
+  private volatile boolean cutOff;
   private volatile int level = FeatureLevel.NEWEST;
   private volatile Set<String> heard = Set.of();
 
@@ -65,17 +71,18 @@ public final class TestRedis implements AutoCloseable {
         real.filter(InMemoryRedis.class::isInstance)
             .map(InMemoryRedis.class::cast)
             .orElseGet(InMemoryRedis::new);
+    RedisSettings.Ports ports = new RedisSettings.Ports(OptionalInt.of(0), encrypted);
     endpoint =
         new RedisEndpoint(
-            new RedisSettings("127.0.0.1", OptionalInt.of(0), encrypted, "1.2.3"),
+            new RedisSettings("127.0.0.1", ports, ports, "1.2.3"),
             http.shared(),
             real.orElse(store),
             data.newPubSub("n1"),
             store::bundle,
-            new NodeView(() -> ready, () -> heard, expiredKeys::sum, () -> level),
+            new NodeView(() -> ready, () -> cutOff, () -> heard, expiredKeys::sum, () -> level),
             registry);
     http.serveRedis(new RedisGateway(endpoint));
-    endpoint.start();
+    endpoint.start(new SentinelPort(election, "mymaster"));
   }
 
   RedisContext context() {
@@ -83,11 +90,20 @@ public final class TestRedis implements AutoCloseable {
   }
 
   public int port() {
-    return endpoint.port().orElseThrow();
+    return endpoint.port(RedisEndpoint.Kind.REDIS).orElseThrow();
   }
 
   int encryptedPort() {
-    return endpoint.encryptedPort().orElseThrow();
+    return endpoint.port(RedisEndpoint.Kind.REDIS_TLS).orElseThrow();
+  }
+
+  int port(RedisEndpoint.Kind kind) {
+    return endpoint.port(kind).orElseThrow();
+  }
+
+  /** From now on the node reaches no leader. */
+  void isCutOff() {
+    cutOff = true;
   }
 
   /** From now on the node cannot serve clients. */

@@ -46,7 +46,7 @@ public final class BlockedCall {
   /** Whether the call is waiting with no request in flight. The thread that clears this goes on. */
   private final AtomicBoolean idle = new AtomicBoolean();
 
-  private BlockingCall call;
+  private volatile BlockingCall call;
   private Optional<NodeWaits.Wait> wait = Optional.empty();
   private Optional<Future<?>> timer = Optional.empty();
   private long waitEndNanos = sinceNanos;
@@ -220,13 +220,19 @@ public final class BlockedCall {
       if (revision == 0) {
         receipts.unused(serial);
         foundNoReceipt(taken.replies().get(1));
-      } else if (call.effect() == BlockingCall.Effect.POPS && caller.isGone()) {
+      } else if (call.effect() == BlockingCall.Effect.POPS && hasLeft()) {
         receipts.putBack(serial);
         end(Optional.empty(), Optional.empty());
       } else {
         BlockingReply.Receipt receipt = new BlockingReply.Receipt(receipts, serial, revision);
         end(Optional.of(taken.replies().get(1)), Optional.of(receipt));
       }
+    }
+
+    /** An element that is written to a closed connection is lost. */
+    private boolean hasLeft() {
+      caller.poll();
+      return caller.isGone();
     }
 
     private void failed(Throwable failure) {
@@ -284,6 +290,11 @@ public final class BlockedCall {
         onThread(step);
       }
     }
+  }
+
+  /** The data group of the call's keys, if they have one. Thread-safe. */
+  public Optional<String> group() {
+    return node.groupOf(keys());
   }
 
   private List<Bytes> keys() {

@@ -105,7 +105,11 @@ public final class Blocking implements PeerService {
   }
 
   boolean areParted(List<Bytes> keys) {
-    return host.groupOf(keys).isEmpty();
+    return groupOf(keys).isEmpty();
+  }
+
+  Optional<String> groupOf(List<Bytes> keys) {
+    return host.groupOf(keys);
   }
 
   /** The memory that this node needs as a leader, for the waits of all nodes. */

@@ -21,6 +21,9 @@ public interface Caller {
   /** Whether the client has closed the connection, or its own side of it. */
   boolean isGone();
 
+  /** Brings {@link #isGone} up to date, at the price of a system call. */
+  default void poll() {}
+
   /** The error reply if the user is no longer authorized for the call. */
   Optional<RedisReply.Error> refusal();
 }

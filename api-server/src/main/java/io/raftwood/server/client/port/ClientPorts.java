@@ -106,6 +106,7 @@ public final class ClientPorts {
     try {
       StreamConnection connection = port.accept();
       if (connection != null) {
+        KeepAlive.enable(connection);
         ChannelListeners.invokeChannelListener(connection, opened);
       }
     } catch (IOException e) {

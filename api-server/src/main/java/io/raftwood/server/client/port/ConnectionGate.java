@@ -3,7 +3,9 @@ package io.raftwood.server.client.port;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.access.ClientNetwork;
 import io.raftwood.server.client.settings.HttpLimits;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
   private final HttpLimits limits;
   private final Protocol inside;
   private final Consumer<String> refused;
+  private final Bytes refusal;
   private final AtomicInteger open = new AtomicInteger();
   private final Map<Bytes, Integer> ofClients = new ConcurrentHashMap<>();
 
@@ -45,6 +48,13 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
    * @param refused receives the reason for each connection that is closed at once
    */
   public ConnectionGate(HttpLimits limits, Protocol inside, Consumer<String> refused) {
+    this(limits, inside, refused, Bytes.EMPTY);
+  }
+
+  /** Like the other constructor; a plain connection is sent {@code refusal} before it is closed. */
+  public ConnectionGate(
+      HttpLimits limits, Protocol inside, Consumer<String> refused, Bytes refusal) {
+    this.refusal = refusal;
     this.limits = limits;
     this.inside = inside;
     this.refused = refused;
@@ -57,21 +67,24 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
 
   @Override
   public void handleEvent(StreamConnection connection) {
-    admit(connection, UnaryOperator.identity());
+    admit(connection, UnaryOperator.identity(), refusal);
   }
 
-  /** The listener for sockets that {@code tls} wraps; they count toward the same limits. */
+  /**
+   * The listener for sockets that {@code tls} wraps; they count toward the same limits. One that is
+   * refused gets no handshake, which would cost more than serving it.
+   */
   ChannelListener<StreamConnection> over(TlsLayer tls) {
-    return socket -> admit(socket, tls::over);
+    return socket -> admit(socket, tls::over, Bytes.EMPTY);
   }
 
-  private void admit(StreamConnection socket, UnaryOperator<StreamConnection> layer) {
+  private void admit(StreamConnection socket, UnaryOperator<StreamConnection> layer, Bytes reply) {
     Bytes client = ClientNetwork.of(socket.getPeerAddress(InetSocketAddress.class));
     Optional<String> full = count(client);
     if (full.isPresent()) {
       leave(client);
       refused.accept(full.get());
-      IoUtils.safeClose(socket);
+      refuse(socket, reply);
       return;
     }
     AtomicBoolean left = new AtomicBoolean();
@@ -87,6 +100,16 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
       // For example, the client disconnected before TLS could look up its address.
       leave.run();
       IoUtils.safeClose(socket);
+    }
+  }
+
+  private static void refuse(StreamConnection socket, Bytes reply) {
+    try (socket) {
+      if (!reply.isEmpty()) {
+        socket.getSinkChannel().write(ByteBuffer.wrap(reply.unsafeArray()));
+      }
+    } catch (IOException e) {
+      // The client has left already.
     }
   }
 

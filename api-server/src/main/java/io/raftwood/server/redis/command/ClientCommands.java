@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code CLIENT}: names, lists, kills and unblocks connections. */
 public final class ClientCommands {
@@ -30,22 +31,31 @@ public final class ClientCommands {
   public static LocalCommand command(
       Supplier<Collection<Session>> sessions, Consumer<Session> close) {
     ClientCommands commands = new ClientCommands(sessions);
-    return Subcommands.of(
-        "client",
-        false,
+    Stream<LocalCommand> more =
+        Stream.of(
+            LocalCommand.of("client|info", 2, ClientCommands::info),
+            LocalCommand.admin("client|list", -2, commands::list),
+            LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
+            LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
+            LocalCommand.of("client|getredir", 2, (session, arguments) -> out -> out.number(-1)),
+            // No-ops: clients are never evicted, and keys have no LRU order.
+            LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
+            LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK),
+            LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
+    return Subcommands.of("client", false, Stream.concat(own(), more).toArray(LocalCommand[]::new));
+  }
+
+  /** The command on the Sentinel port, where it needs no user and concerns only the caller. */
+  public static LocalCommand ofSentinel() {
+    return Subcommands.of("client", true, own().toArray(LocalCommand[]::new));
+  }
+
+  private static Stream<LocalCommand> own() {
+    return Stream.of(
         LocalCommand.of("client|id", 2, (session, arguments) -> out -> out.number(session.id())),
         LocalCommand.of("client|getname", 2, ClientCommands::name),
         LocalCommand.of("client|setname", 3, ClientCommands::setName),
-        LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo),
-        LocalCommand.of("client|info", 2, ClientCommands::info),
-        LocalCommand.admin("client|list", -2, commands::list),
-        LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
-        LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
-        LocalCommand.of("client|getredir", 2, (session, arguments) -> out -> out.number(-1)),
-        // No-ops: clients are never evicted, and keys have no LRU order.
-        LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
-        LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK),
-        LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
+        LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo));
   }
 
   private static Reply name(Session session, List<Bytes> arguments) {

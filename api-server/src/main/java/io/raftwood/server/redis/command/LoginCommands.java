@@ -127,7 +127,8 @@ public final class LoginCommands {
   }
 
   private static Reply greet(Session session, HelloArguments greeting) {
-    if (!session.user().isAdmitted()) {
+    boolean sentinel = session.node().sentinel();
+    if (!session.user().isAdmitted() && !sentinel) {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
       return out -> out.reply(refusal);
     }
@@ -135,7 +136,7 @@ public final class LoginCommands {
     session.speak(greeting.version());
     return out -> {
       out.use(greeting.version());
-      out.map(7);
+      out.map(sentinel ? 6 : 7);
       out.bulk("server");
       out.bulk("redis");
       out.bulk("version");
@@ -145,9 +146,11 @@ public final class LoginCommands {
       out.bulk("id");
       out.number(session.id());
       out.bulk("mode");
-      out.bulk("standalone");
-      out.bulk("role");
-      out.bulk("master");
+      out.bulk(sentinel ? "sentinel" : "standalone");
+      if (!sentinel) {
+        out.bulk("role");
+        out.bulk("master");
+      }
       out.bulk("modules");
       out.array(0);
     };

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * {@code SENTINEL}: master discovery. Every node is a master, so it names itself, by the address at
+ * {@code SENTINEL} on the Redis port. Every node is a master, so it names itself, by the address at
  * which the client has reached it. A node that is not ready names none, and the client tries the
  * next one.
  */

@@ -7,17 +7,21 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalCommand.Within;
 import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Connection and server commands, such as {@code PING}, {@code SELECT} and {@code ROLE}. */
 public final class ServerCommands {
   /** The version whose commands and errors are followed. Some clients refuse older ones. */
-  static final String REDIS_VERSION = "7.0.15";
+  public static final String REDIS_VERSION = "7.0.15";
 
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
@@ -26,7 +30,7 @@ public final class ServerCommands {
   public static List<LocalCommand> all(NodeView node) {
     return List.of(
         LocalCommand.of("wait", 3, (session, arguments) -> replicas(node, arguments)),
-        LocalCommand.of("ping", -1, ServerCommands::ping),
+        pingCommand(session -> admitPing(node, session)).within(Within.QUEUED),
         LocalCommand.of("echo", 2, (session, arguments) -> out -> out.bulk(arguments.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
         LocalCommand.of("select", 2, (session, arguments) -> select(node, session, arguments)),
@@ -48,7 +52,34 @@ public final class ServerCommands {
         LocalCommand.open("host:", -1, ServerCommands::end));
   }
 
-  private static Reply end(Session session, List<Bytes> arguments) {
+  /** The Sentinel port's share of these commands; {@code admit} may refuse a {@code PING}. */
+  public static List<LocalCommand> ofSentinel(Consumer<Session> admit) {
+    List<LocalCommand> all = new ArrayList<>(ofWebPages());
+    all.add(pingCommand(admit));
+    all.add(LocalCommand.open("quit", -1, ServerCommands::quit));
+    return all;
+  }
+
+  private static LocalCommand pingCommand(Consumer<Session> admit) {
+    return LocalCommand.open(
+        "ping",
+        -1,
+        (session, arguments) -> {
+          admit.accept(session);
+          return ping(session, arguments);
+        });
+  }
+
+  /** A proxy's health check needs no password to see that the node is cut off. */
+  private static void admitPing(NodeView node, Session session) {
+    if (node.cutOff().getAsBoolean() && !session.isScratch()) {
+      throw LocalCommand.refused("CLUSTERDOWN", "this node reaches no leader: use another node");
+    }
+    Refusals.requireKnown(session.user());
+  }
+
+  /** Closes the connection without a reply. */
+  public static Reply end(Session session, List<Bytes> arguments) {
     session.end();
     return out -> {};
   }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /**
  * {@code SUBSCRIBE PSUBSCRIBE SSUBSCRIBE}, their opposites, and {@code RESET}. The channels of
@@ -54,6 +55,30 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     }
     all.add(command("reset", 1, this::reset).within(Within.AT_ONCE));
     return all;
+  }
+
+  /**
+   * The commands for {@code kind} on a port where the node alone publishes.
+   *
+   * @param admit may refuse the topics that a client adds
+   */
+  public static List<LocalCommand> local(Kind kind, BiConsumer<Session, List<Topic>> admit) {
+    return List.of(
+        LocalCommand.open(
+            subscribe(kind),
+            -2,
+            (session, arguments) -> {
+              List<Topic> topics = topics(kind, FEW_NAMES, arguments);
+              admit.accept(session, topics);
+              return added(kind, topics, session.subscriptions());
+            }),
+        LocalCommand.open(
+            unsubscribe(kind),
+            -1,
+            (session, arguments) -> {
+              Subscriptions own = session.subscriptions();
+              return removed(kind, orAll(kind, topics(kind, FEW_NAMES, arguments), own), own);
+            }));
   }
 
   private static Map<String, Kind> kindsByCommand() {
@@ -111,7 +136,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
   }
 
   private CompletableFuture<Reply> add(Kind kind, Session session, List<Bytes> arguments) {
-    List<Topic> topics = topics(kind, session, arguments);
+    List<Topic> topics = topics(kind, namesMax(session), arguments);
     Optional<Topic> ordinary =
         topics.stream().filter(topic -> !SentinelAnnouncements.isOfSentinel(topic)).findFirst();
     ordinary.ifPresent(topic -> requireAccess(session, topic));
@@ -121,13 +146,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     if (SentinelAnnouncements.TOPICS.stream().anyMatch(topics::contains)) {
       own.sentinel().hear(view.heard().get());
     }
-    Reply confirmations =
-        out -> {
-          for (Topic topic : topics) {
-            own.add(topic);
-            confirm(subscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
-          }
-        };
+    Reply confirmations = added(kind, topics, own);
     if (shared.isEmpty()) {
       return CompletableFuture.completedFuture(confirmations);
     }
@@ -138,6 +157,15 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
                     ? subscriber.subscribe(shared, patience)
                     : subscribeEventually(subscriber, shared))
         .thenApply(done -> confirmations);
+  }
+
+  private static Reply added(Kind kind, List<Topic> topics, Subscriptions own) {
+    return out -> {
+      for (Topic topic : topics) {
+        own.add(topic);
+        confirm(subscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+      }
+    };
   }
 
   /** Whether {@code PUBLISH} reaches {@code topic}. */
@@ -173,21 +201,26 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
 
   private CompletableFuture<Reply> remove(Kind kind, Session session, List<Bytes> arguments) {
     Subscriptions own = session.subscriptions();
-    List<Topic> topics =
-        arguments.size() > 1
-            ? topics(kind, session, arguments)
-            : own.all().stream().filter(topic -> topic.kind() == kind).toList();
-    Reply confirmations =
-        out -> {
-          if (topics.isEmpty()) {
-            confirm(unsubscribe(kind), kind, ReplyWriter::nil, own, out);
-          }
-          for (Topic topic : topics) {
-            own.remove(topic);
-            confirm(unsubscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
-          }
-        };
-    return leave(own, topics).thenApply(done -> confirmations);
+    List<Topic> topics = orAll(kind, topics(kind, namesMax(session), arguments), own);
+    return leave(own, topics).thenApply(done -> removed(kind, topics, own));
+  }
+
+  private static List<Topic> orAll(Kind kind, List<Topic> named, Subscriptions own) {
+    return named.isEmpty()
+        ? own.all().stream().filter(topic -> topic.kind() == kind).toList()
+        : named;
+  }
+
+  private static Reply removed(Kind kind, List<Topic> topics, Subscriptions own) {
+    return out -> {
+      if (topics.isEmpty()) {
+        confirm(unsubscribe(kind), kind, ReplyWriter::nil, own, out);
+      }
+      for (Topic topic : topics) {
+        own.remove(topic);
+        confirm(unsubscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+      }
+    };
   }
 
   private CompletableFuture<Reply> reset(Session session, List<Bytes> arguments) {
@@ -205,8 +238,11 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     return own.leave(topics, ofSentinel ? SENTINEL_PATIENCE : patience);
   }
 
-  private List<Topic> topics(Kind kind, Session session, List<Bytes> arguments) {
-    int most = hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
+  private int namesMax(Session session) {
+    return hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
+  }
+
+  private static List<Topic> topics(Kind kind, int most, List<Bytes> arguments) {
     if (arguments.size() - 1 > most) {
       throw LocalCommand.refused("a command has at most " + most + " channels");
     }

@@ -32,6 +32,7 @@ public final class BlockingRequests {
   private final ReplyWriter out;
   private final Deque<Unsent> unsent = new ArrayDeque<>();
   private BooleanSupplier gone = () -> false;
+  private Runnable poll = () -> {};
   private Optional<ParsedRequest> waiting = Optional.empty();
   private long sentBytes;
   private boolean stopped;
@@ -49,9 +50,10 @@ public final class BlockingRequests {
     this.out = out;
   }
 
-  /** Sets the check for whether the client has closed the connection. */
-  public void noticeClosingBy(BooleanSupplier closing) {
+  /** Sets the check for whether the client has closed the connection, and what updates it. */
+  public void noticeClosingBy(BooleanSupplier closing, Runnable update) {
     gone = closing;
+    poll = update;
   }
 
   /** Whether a blocking request is in flight. */
@@ -160,6 +162,11 @@ public final class BlockingRequests {
     @Override
     public boolean isGone() {
       return closed || gone.getAsBoolean();
+    }
+
+    @Override
+    public void poll() {
+      poll.run();
     }
 
     @Override

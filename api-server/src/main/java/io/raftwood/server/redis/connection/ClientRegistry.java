@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.session.ConnectionMemory;
@@ -11,11 +12,18 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.xnio.XnioIoThread;
 
 /** The open Redis connections of a node, on its ports and over HTTP. Thread-safe. */
 public final class ClientRegistry {
   private static final long STOP_POLL_MILLIS = 10;
+
+  /** How long a worker has to record the last job that it was given. */
+  private static final Duration AFTER_LAST_POP = Duration.ofMillis(500);
+
+  /** How long a client has to finish a transaction, or to pause its pipeline. */
+  private static final Duration PAUSE_AWAITED = Duration.ofSeconds(2);
 
   private final SharedContext shared;
   private final Map<Long, ClientConnection> connections = new ConcurrentHashMap<>();
@@ -61,13 +69,39 @@ public final class ClientRegistry {
     }
   }
 
-  /** Closes each connection after its last reply, and all of them after {@code grace}. Blocks. */
+  /**
+   * Closes each connection between two commands, and all of them after {@code grace}. Those of
+   * blocked calls go first, so that workers get no more jobs here. Blocks.
+   */
   public void closeAll(Duration grace) throws InterruptedException {
+    Deadline end = Deadline.after(grace);
+    if (sessions().stream().anyMatch(Session::hasBlocked)) {
+      repeat(
+          AFTER_LAST_POP,
+          end,
+          connection -> {
+            if (connection.session().blockedCall().isPresent()) {
+              connection.leave();
+            }
+          });
+    }
     connections.values().forEach(ClientConnection::leave);
-    long end = System.nanoTime() + grace.toNanos();
-    while (!connections.isEmpty() && System.nanoTime() < end) {
+    repeat(PAUSE_AWAITED, end, connection -> {});
+    for (ClientConnection connection : connections.values()) {
+      connection.session().executor().execute(connection.session()::end);
+      connection.leave();
+    }
+    repeat(grace, end, connection -> {});
+    connections.values().forEach(ClientConnection::close);
+  }
+
+  /** Runs {@code task} on the connections until none is left, or {@code time} is over. */
+  private void repeat(Duration time, Deadline end, Consumer<ClientConnection> task)
+      throws InterruptedException {
+    Deadline over = Deadline.after(time);
+    while (!connections.isEmpty() && !over.passed() && !end.passed()) {
+      connections.values().forEach(task);
       Thread.sleep(STOP_POLL_MILLIS);
     }
-    connections.values().forEach(ClientConnection::close);
   }
 }

@@ -1,17 +1,16 @@
 package io.raftwood.server.redis.connection;
 
 import io.raftwood.server.client.settings.HttpTimeouts;
-import io.raftwood.server.redis.command.SentinelCommands;
 import io.raftwood.server.redis.resp.ProtocolException;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
 import io.raftwood.server.redis.resp.RequestReader;
-import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSinkChannel;
@@ -37,7 +36,7 @@ public final class RedisConnection implements ClientConnection {
 
   private final StreamConnection connection;
   private final RedisContext context;
-  private final NodeView view;
+  private final Consumer<ReplyWriter> announcer;
   private final Session session;
   private final RequestReader requests;
   private final ReplyWriter replies;
@@ -61,19 +60,22 @@ public final class RedisConnection implements ClientConnection {
   /** Whether {@link #look} is scheduled. */
   private boolean watched;
 
-  /** Whether the connection closes as soon as no request is in flight. */
+  /** Whether the connection closes as soon as no request or transaction is in flight. */
   private volatile boolean leaving;
 
+  /** While the client has subscriptions, {@code announcer} is polled for Sentinel's events. */
   public RedisConnection(
-      StreamConnection connection, RedisContext context, NodeView view, Session session) {
+      StreamConnection connection,
+      RedisContext context,
+      Consumer<ReplyWriter> announcer,
+      Session session) {
     this.connection = connection;
     this.context = context;
-    this.view = view;
+    this.announcer = announcer;
     this.session = session;
     this.requests = new RequestReader(session.memory());
     this.replies = new ReplyWriter(context.metrics().statistics()::error);
     this.calls = new RequestQueue(context, session, replies, this::proceed);
-    calls.blocking().noticeClosingBy(() -> inputEnded || !connection.isOpen());
   }
 
   @Override
@@ -90,9 +92,24 @@ public final class RedisConnection implements ClientConnection {
             read(false);
           }
         });
+    calls
+        .blocking()
+        .noticeClosingBy(() -> inputEnded || !connection.isOpen(), () -> readToEnd(extraTurn));
     connection.getSourceChannel().getReadSetter().set(channel -> read(true));
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
     connection.getSourceChannel().resumeReads();
+  }
+
+  /** Reads what has arrived, although the selector may be seconds behind. A close comes last. */
+  private void readToEnd(Runnable extraTurn) {
+    for (int reads = 0; reads < 2 && !inputEnded; reads++) {
+      long before = lastMoveNanos;
+      extraTurn.run();
+      read(false);
+      if (lastMoveNanos == before && !full) {
+        return;
+      }
+    }
   }
 
   @Override
@@ -301,7 +318,10 @@ public final class RedisConnection implements ClientConnection {
   }
 
   private void endIfDone() throws IOException {
-    if (inputEnded && !unparsed.hasRemaining() || leaving) {
+    if (leaving && !session.transaction().isOpen() && session.transaction().watched().isEmpty()) {
+      session.end();
+    }
+    if (inputEnded && !unparsed.hasRemaining()) {
       close();
     } else if (session.isEnded() && !finished) {
       // Closing with unread input would reset the connection and lose the last reply.
@@ -323,7 +343,7 @@ public final class RedisConnection implements ClientConnection {
   private void look() {
     watched = false;
     if (connection.isOpen() && session.listens() && !session.isEnded()) {
-      SentinelCommands.announce(session, view, replies);
+      announcer.accept(replies);
       proceed();
     }
     if (calls.blocking().isWaiting()) {

@@ -54,7 +54,10 @@ public final class RequestQueue {
   }
 
   public void add(Request request, long nanos) {
-    waiting.add(ParsedRequest.of(request, context.commands(), nanos, session.database()));
+    waiting.add(
+        session.node().sentinel()
+            ? ParsedRequest.local(request, context.commands(), nanos, session.database())
+            : ParsedRequest.of(request, context.commands(), nanos, session.database()));
   }
 
   /** Queues a protocol error: {@code error} is the connection's last reply. */

@@ -16,12 +16,13 @@ import javax.net.ssl.SSLSession;
  * @param address at which the client has reached it
  * @param bound the host that the port was opened on, as it is configured
  * @param tls the session, once the handshake is over
+ * @param sentinel whether it is a Sentinel port, which has no data commands
  */
 public record LocalEndpoint(
-    InetSocketAddress address, String bound, Supplier<Optional<SSLSession>> tls) {
+    InetSocketAddress address, String bound, Supplier<Optional<SSLSession>> tls, boolean sentinel) {
   /** Without TLS. */
   public static LocalEndpoint plain(InetSocketAddress address) {
-    return new LocalEndpoint(address, address.getHostString(), Optional::empty);
+    return new LocalEndpoint(address, address.getHostString(), Optional::empty, false);
   }
 
   /**

@@ -11,12 +11,14 @@ import java.util.function.Supplier;
  * nothing may block.
  *
  * @param ready whether this node can serve Redis clients, who never use the cache
- * @param heard the names of the nodes that it hears from
+ * @param cutOff whether it has known no leader of any data group for some election timeouts
+ * @param heard the names of the nodes that it hears from, and that are not shutting down
  * @param expiredKeys how many expired keys its replicas have purged since it started
  * @param level the cluster's feature level
  */
 public record NodeView(
     BooleanSupplier ready,
+    BooleanSupplier cutOff,
     Supplier<Set<String>> heard,
     LongSupplier expiredKeys,
     IntSupplier level) {}

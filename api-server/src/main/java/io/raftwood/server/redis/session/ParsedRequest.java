@@ -37,7 +37,7 @@ public record ParsedRequest(
   public static ParsedRequest of(
       Request request, Map<String, LocalCommand> commands, long begunNanos, int database) {
     if (request.refusal().isPresent()) {
-      return refused("", request, begunNanos, database, request.refusal().get());
+      return local(request, commands, begunNanos, database);
     }
     String name = Arguments.lower(request.arguments().get(0));
     try {
@@ -49,6 +49,16 @@ public record ParsedRequest(
     } catch (RedisSyntaxException e) {
       return refused(name, request, begunNanos, database, e.reply());
     }
+    return local(request, commands, begunNanos, database);
+  }
+
+  /** Parses {@code request} as one of {@code commands}, never as a data command. */
+  public static ParsedRequest local(
+      Request request, Map<String, LocalCommand> commands, long begunNanos, int database) {
+    if (request.refusal().isPresent()) {
+      return refused("", request, begunNanos, database, request.refusal().get());
+    }
+    String name = Arguments.lower(request.arguments().get(0));
     Optional<LocalCommand> own = Optional.ofNullable(commands.get(name));
     return own.isPresent()
         ? new ParsedRequest(

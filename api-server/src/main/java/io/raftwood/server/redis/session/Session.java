@@ -34,6 +34,7 @@ public final class Session {
   private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private volatile Optional<BlockedCall> blockedCall = Optional.empty();
+  private volatile boolean hasBlocked;
   private boolean ended;
 
   /** What the client says about itself. */
@@ -156,8 +157,14 @@ public final class Session {
     return blockedCall;
   }
 
-  public void blockedIn(Optional<BlockedCall> rename) {
-    blockedCall = rename;
+  public void blockedIn(Optional<BlockedCall> call) {
+    blockedCall = call;
+    hasBlocked = true;
+  }
+
+  /** Whether the client has ever sent a blocking request, as workers do; from any thread. */
+  public boolean hasBlocked() {
+    return hasBlocked;
   }
 
   /** Whether that request is currently blocked; from any thread. */

@@ -91,7 +91,8 @@ class SentinelAnnouncementsTest {
 
   private boolean announces(boolean ready, String... heard) {
     NodeView view =
-        new NodeView(() -> ready, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST);
+        new NodeView(
+            () -> ready, () -> false, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST);
     return !announcements.announce(view, "host 1", SentinelAnnouncements.TOPICS).isEmpty();
   }
 }

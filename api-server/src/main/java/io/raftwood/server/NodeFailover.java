@@ -1,0 +1,242 @@
+package io.raftwood.server;
+
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.redis.pubsub.PubSub;
+import io.raftwood.server.config.RedisConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.member.LeaderContact;
+import io.raftwood.server.redis.RedisEndpoint;
+import io.raftwood.server.redis.sentinel.Hello;
+import io.raftwood.server.redis.sentinel.MasterElection;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeTasks;
+import io.raftwood.server.settings.ConfigTranslation;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves Redis clients off this node when it is cut off or stops, and takes part in the choice of
+ * Sentinel's master. Ticks run on the ticker.
+ */
+final class NodeFailover {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeFailover.class);
+  private static final long TICK_MILLIS = 250;
+  private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(2);
+
+  /** How long a master may fail its readiness checks before it is replaced. */
+  private static final Duration UNREADY_MAX = Duration.ofSeconds(10);
+
+  private static final Duration SUCCESSOR_AWAITED = Duration.ofSeconds(3);
+  private static final String ANY_ADDRESS = "0.0.0.0";
+
+  final LeaderContact contact;
+  final MasterElection election;
+  final BooleanSupplier ready;
+  private final ServerConfig config;
+  private final NodeReplication node;
+
+  private final NodeTasks tasks;
+
+  /** The hello in flight to each node, or its last one. */
+  private final Map<String, Sent> sent = new HashMap<>();
+
+  private Deadline readyUntil = Deadline.after(Duration.ZERO);
+  private long ticks;
+  private volatile boolean stopping;
+
+  private record Sent(Hello hello, long tick, CompletableFuture<Bytes> reply) {}
+
+  NodeFailover(ServerConfig config, NodeReplication node, BooleanSupplier ready, NodeExits exits) {
+    this.config = config;
+    this.node = node;
+    this.ready = ready;
+    tasks = new NodeTasks("failover", node.runtime, exits);
+    contact = new LeaderContact(config.raft().electionTimeout(), System::nanoTime);
+    Duration silence =
+        Collections.max(List.of(StatusBoard.FRESH, ConfigTranslation.leaderSilence(config)));
+    election = new MasterElection(config.node().name(), silence, System::nanoTime);
+    node.runtime.serve(PeerMessageKind.SENTINEL_HELLO, election);
+    gauge(
+        "raftwood_cut_off",
+        "1 while this node has known no leader of any data group for some election timeouts.",
+        contact::isCutOff);
+    gauge(
+        "raftwood_redis_sentinel_master",
+        "1 if Sentinel ports name this node as the master.",
+        election::isMaster);
+  }
+
+  private void gauge(String name, String help, BooleanSupplier value) {
+    GaugeWithCallback.builder()
+        .name(name)
+        .help(help)
+        .callback(callback -> callback.call(value.getAsBoolean() ? 1 : 0))
+        .register(node.registry);
+  }
+
+  void start(RedisEndpoint endpoint, PubSub pubSub) {
+    tasks.every(
+        TICK_MILLIS,
+        () -> {
+          ticks++;
+          watchLeaders(endpoint, pubSub);
+          greet();
+        });
+  }
+
+  private List<GroupRecord> dataGroups() {
+    return node.cluster.map().map(ClusterMap::dataGroups).orElse(List.of());
+  }
+
+  private void watchLeaders(RedisEndpoint endpoint, PubSub pubSub) {
+    boolean before = contact.isCutOff();
+    contact.tick(dataGroups().stream().map(GroupRecord::name).toList(), this::hasLeader);
+    if (!contact.lost().isEmpty()) {
+      endpoint.closeBlocked(contact.lost()::contains);
+    }
+    if (contact.isCutOff()) {
+      pubSub.cutOff();
+    }
+    if (contact.isCutOff() && !before) {
+      LOG.warn("cut off: no data group has a leader that this node reaches");
+      if (config.redis().hasSentinel()) {
+        // Many clients ask Sentinel again only when their connection closes.
+        endpoint.clients().sessions().forEach(endpoint.clients()::kill);
+      }
+    } else if (before && !contact.isCutOff()) {
+      LOG.info("no longer cut off");
+    }
+  }
+
+  /** A learner names a dead leader until there is a new one. */
+  private boolean hasLeader(String group) {
+    return node.replicas
+            .find(group)
+            .flatMap(RaftGroup::leader)
+            .filter(node.board::mayBeUp)
+            .isPresent()
+        || node.board.leader(group, StatusBoard.FRESH).isPresent();
+  }
+
+  /** The leader of the first data group chooses the master, and so can name itself at once. */
+  private void greet() {
+    List<NodeRecord> nodes = node.cluster.nodes();
+    Optional<GroupRecord> first = node.cluster.groupOfSlot(0);
+    if (first.isEmpty() || node.levels.level() < FeatureLevel.RELEASE_1_1) {
+      return;
+    }
+    Set<String> members = nodes.stream().map(NodeRecord::name).collect(Collectors.toSet());
+    boolean decides = node.replicas.find(first.get().name()).filter(RaftGroup::leads).isPresent();
+    Hello hello =
+        election.tick(
+            own(nodes),
+            new MasterElection.Cluster(members, first.get().voters(), decides, this::groupsLed));
+    sent.keySet().retainAll(members);
+    nodes.stream()
+        .filter(other -> !other.name().equals(hello.node()))
+        .forEach(other -> send(hello, other));
+  }
+
+  /** One hello at a time, so that they arrive in order. */
+  private void send(Hello hello, NodeRecord other) {
+    Sent last = sent.get(other.name());
+    if (last == null
+        || last.reply().isDone() && (!last.hello().equals(hello) || ticks - last.tick() > 1)) {
+      CompletableFuture<Bytes> reply =
+          node.runtime
+              .transport()
+              .call(
+                  other.raft(),
+                  PeerMessageKind.SENTINEL_HELLO,
+                  Hello.LAYOUT.encode(hello),
+                  HELLO_TIMEOUT);
+      sent.put(other.name(), new Sent(hello, ticks, reply));
+    }
+  }
+
+  private long groupsLed(String name) {
+    return dataGroups().stream()
+        .map(GroupRecord::name)
+        .map(
+            group ->
+                node.replicas
+                    .find(group)
+                    .flatMap(RaftGroup::leader)
+                    .or(() -> node.board.leaderOf(group)))
+        .filter(Optional.of(name)::equals)
+        .count();
+  }
+
+  private Hello own(List<NodeRecord> nodes) {
+    RedisConfig redis = config.redis();
+    return new Hello(
+        config.node().name(),
+        state(),
+        redis.announceHost().orElseGet(() -> host(nodes)),
+        new Hello.Ports(
+            redis.announced(RedisConfig.PORT), redis.announced(RedisConfig.SENTINEL_PORT)),
+        new Hello.Ports(
+            redis.announced(RedisConfig.TLS_PORT), redis.announced(RedisConfig.SENTINEL_TLS_PORT)),
+        Hello.Choice.NONE);
+  }
+
+  private String host(List<NodeRecord> nodes) {
+    return node.cluster
+        .node(config.node().name())
+        .map(self -> self.http().host())
+        .filter(host -> !host.equals(ANY_ADDRESS))
+        .orElse(nodes.size() > 1 ? config.raft().host() : "");
+  }
+
+  private Hello.State state() {
+    if (stopping) {
+      return Hello.State.STOPPING;
+    }
+    if (config.redis().port() + config.redis().tlsPort() > 0 && ready.getAsBoolean()) {
+      readyUntil = Deadline.after(UNREADY_MAX);
+      return Hello.State.READY;
+    }
+    return readyUntil.passed() || contact.isCutOff()
+        ? Hello.State.UNAVAILABLE
+        : Hello.State.SERVING;
+  }
+
+  /** Tells the other nodes that this one stops. */
+  void beginStop() {
+    stopping = true;
+    tasks.run(node.runtime.ticker(), this::greet);
+  }
+
+  /** Blocks until Sentinel names another master, if there can be one. */
+  void awaitSuccessor() {
+    Deadline end = Deadline.after(SUCCESSOR_AWAITED);
+    while (election.awaitsSuccessor() && !end.passed()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
+  }
+
+  void close() {
+    tasks.close();
+  }
+}

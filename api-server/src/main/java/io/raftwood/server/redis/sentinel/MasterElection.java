@@ -1,0 +1,217 @@
+package io.raftwood.server.redis.sentinel;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.peer.PeerService;
+import io.raftwood.server.redis.sentinel.Hello.Choice;
+import io.raftwood.server.redis.sentinel.Hello.Ports;
+import io.raftwood.server.redis.sentinel.Hello.State;
+import io.raftwood.server.redis.sentinel.Topology.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The nodes' agreement on the master that their Sentinel ports name. One node decides, and its
+ * choice spreads with the {@link Hello}s. Nothing is stored: every node serves every command, so a
+ * wrong choice only costs forwarded requests. Thread-safe; no method blocks.
+ */
+public final class MasterElection implements PeerService {
+  private static final Logger LOG = LoggerFactory.getLogger(MasterElection.class);
+
+  private final String self;
+  private final long silenceNanos;
+  private final LongSupplier nanoClock;
+  private final Map<String, Heard> heard = new TreeMap<>();
+  private Choice choice = Choice.NONE;
+  private List<String> voters = List.of();
+
+  /** Since when this node has heard a majority without a break. */
+  private OptionalLong majoritySince = OptionalLong.empty();
+
+  private long tickNanos;
+
+  private record Heard(Hello hello, long nanos) {}
+
+  /**
+   * The cluster as this node sees it.
+   *
+   * @param voters a Sentinel that hears no majority of these may have missed a choice
+   * @param decides whether this node chooses the master; at most one should
+   * @param groupsLed how many data groups a node leads
+   */
+  public record Cluster(
+      Set<String> members,
+      List<String> voters,
+      boolean decides,
+      ToLongFunction<String> groupsLed) {}
+
+  /** A node that has sent nothing for {@code silence} counts as down. */
+  public MasterElection(String self, Duration silence, LongSupplier nanoClock) {
+    this.self = self;
+    this.silenceNanos = silence.toNanos();
+    this.nanoClock = nanoClock;
+  }
+
+  /** Takes this node's state, chooses a master if that is due, and returns the hello to send. */
+  public synchronized Hello tick(Hello own, Cluster cluster) {
+    long now = nanoClock.getAsLong();
+    heard.keySet().retainAll(cluster.members());
+    heard.put(self, new Heard(own, now));
+    voters = cluster.voters();
+    if (!hearsMajority() || now - tickNanos > silenceNanos / 2) {
+      majoritySince = OptionalLong.empty();
+    } else if (majoritySince.isEmpty()) {
+      majoritySince = OptionalLong.of(now);
+    }
+    tickNanos = now;
+    if (cluster.decides() && own.state() != State.STOPPING && needsMaster(now)) {
+      heard.values().stream()
+          .filter(each -> !isSilent(each))
+          .map(Heard::hello)
+          .filter(hello -> hello.state() == State.READY && hasRedisPort(hello))
+          .map(Hello::node)
+          .max(Comparator.comparingLong(cluster.groupsLed()).thenComparing(self::equals))
+          .ifPresent(node -> adopt(new Choice(choice.epoch() + 1, node)));
+    }
+    return own.with(choice);
+  }
+
+  /** A node that was itself paused, cut off or down first gives the master time to be heard. */
+  private boolean needsMaster(long now) {
+    if (majoritySince.isEmpty()) {
+      return false;
+    }
+    Heard master = heard.get(choice.master());
+    if (master != null && !isSilent(master)) {
+      return !master.hello().isAvailable() || !hasRedisPort(master.hello());
+    }
+    return choice.equals(Choice.NONE) || now - majoritySince.getAsLong() > silenceNanos / 2;
+  }
+
+  private static boolean hasRedisPort(Hello hello) {
+    return hello.plain().redis() > 0 || hello.tls().redis() > 0;
+  }
+
+  private void adopt(Choice other) {
+    if (other.compareTo(choice) > 0) {
+      if (!other.master().equals(choice.master()) && hasSentinelPort()) {
+        LOG.info("Sentinel: node '{}' is the master (epoch {})", other.master(), other.epoch());
+      }
+      choice = other;
+    }
+  }
+
+  private boolean hasSentinelPort() {
+    return heard.values().stream()
+        .map(Heard::hello)
+        .anyMatch(hello -> hello.plain().sentinel() > 0 || hello.tls().sentinel() > 0);
+  }
+
+  private boolean hearsMajority() {
+    return 2 * voters.stream().map(heard::get).filter(one -> one != null && !isSilent(one)).count()
+        > voters.size();
+  }
+
+  private boolean isSilent(Heard one) {
+    return !one.hello().node().equals(self) && nanoClock.getAsLong() - one.nanos() > silenceNanos;
+  }
+
+  @Override
+  public CompletableFuture<Bytes> serve(Bytes request) {
+    return serve(Optional.empty(), request);
+  }
+
+  @Override
+  public CompletableFuture<Bytes> serve(Optional<String> sender, Bytes request) {
+    Hello hello = Hello.LAYOUT.decode(request);
+    return PeerService.refusal(sender, hello.node()).orElseGet(() -> hear(hello));
+  }
+
+  private synchronized CompletableFuture<Bytes> hear(Hello hello) {
+    heard.put(hello.node(), new Heard(hello, nanoClock.getAsLong()));
+    adopt(hello.choice());
+    return CompletableFuture.completedFuture(Bytes.EMPTY);
+  }
+
+  @Override
+  public boolean isQuick(Bytes head) {
+    return true;
+  }
+
+  /** Whether the last that {@code node} has said is that it shuts down. */
+  public synchronized boolean isStopping(String node) {
+    return heard.containsKey(node) && heard.get(node).hello().state() == State.STOPPING;
+  }
+
+  public synchronized boolean isMaster() {
+    return choice.master().equals(self);
+  }
+
+  /** Whether Sentinel ports name this node, and another one could take its place. */
+  public synchronized boolean awaitsSuccessor() {
+    return isMaster()
+        && hasSentinelPort()
+        && heard.values().stream()
+            .anyMatch(
+                one -> !isSilent(one) && one.hello().isAvailable() && hasRedisPort(one.hello()));
+  }
+
+  /**
+   * What the plain or the {@code encrypted} Sentinel port says; empty if this node does not know
+   * the master.
+   *
+   * @param reached the host at which the client has reached this node
+   */
+  public synchronized Optional<Topology> topology(boolean encrypted, String reached) {
+    Heard master = heard.get(choice.master());
+    if (master == null || master.hello().ports(encrypted).redis() == 0 || !hearsMajority()) {
+      return Optional.empty();
+    }
+    Instance named = instance("master", master, master.hello().ports(encrypted).redis(), reached);
+    List<Instance> replicas = new ArrayList<>();
+    List<Instance> sentinels = new ArrayList<>();
+    for (Heard one : heard.values()) {
+      Ports ports = one.hello().ports(encrypted);
+      replicas.add(instance("slave", one, ports.redis(), reached));
+      sentinels.add(instance("sentinel", one, ports.sentinel(), reached));
+    }
+    return Optional.of(
+        new Topology(
+            self,
+            choice.epoch(),
+            voters.size() / 2 + 1,
+            named,
+            others(replicas, named.node()),
+            others(sentinels, self)));
+  }
+
+  /** A master that is stopping serves until it has a successor, so clients may still come. */
+  private Instance instance(String type, Heard one, int port, String reached) {
+    Hello hello = one.hello();
+    boolean up = hello.isAvailable() || type.equals("master") && hello.state() == State.STOPPING;
+    String host = hello.host().isEmpty() ? reached : hello.host();
+    return new Instance(type, hello.node(), host, port, !up || isSilent(one));
+  }
+
+  /** Nodes behind one load balancer have one address, which is listed once. */
+  private static List<Instance> others(List<Instance> all, String node) {
+    Set<String> listed = new HashSet<>();
+    all.stream().filter(one -> one.node().equals(node)).forEach(one -> listed.add(one.address()));
+    return all.stream()
+        .sorted(Comparator.comparing(Instance::down))
+        .filter(one -> one.port() > 0 && listed.add(one.address()))
+        .toList();
+  }
+}
