@@ -17,25 +17,43 @@ x-settings: &settings
   RAFTWOOD_CLUSTER_INITIAL_NODES: n1=n1:8082/n1:9082,n2=n2:8082/n2:9082,n3=n3:8082/n3:9082
   RAFTWOOD_AUTH_ENABLED: "false"
   RAFTWOOD_INSECURE: "true"
+  RAFTWOOD_REDIS_SENTINEL_PORT: "26379"
+  # Sentinel gives out the published ports, for clients on this machine.
+  RAFTWOOD_REDIS_ANNOUNCE_HOST: 127.0.0.1
 
 services:
   n1:
     <<: *node
     hostname: n1
-    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n1, RAFTWOOD_RAFT_HOST: n1}
-    ports: ["127.0.0.1:8082:8082", "127.0.0.1:6379:6379"]
+    environment:
+      <<: *settings
+      RAFTWOOD_NODE_NAME: n1
+      RAFTWOOD_RAFT_HOST: n1
+      RAFTWOOD_REDIS_ANNOUNCE_PORT: "6379"
+      RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26379"
+    ports: ["127.0.0.1:8082:8082", "127.0.0.1:6379:6379", "127.0.0.1:26379:26379"]
     volumes: ["n1:/var/lib/raftwood"]
   n2:
     <<: *node
     hostname: n2
-    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n2, RAFTWOOD_RAFT_HOST: n2}
-    ports: ["127.0.0.1:8083:8082", "127.0.0.1:6380:6379"]
+    environment:
+      <<: *settings
+      RAFTWOOD_NODE_NAME: n2
+      RAFTWOOD_RAFT_HOST: n2
+      RAFTWOOD_REDIS_ANNOUNCE_PORT: "6380"
+      RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26380"
+    ports: ["127.0.0.1:8083:8082", "127.0.0.1:6380:6379", "127.0.0.1:26380:26379"]
     volumes: ["n2:/var/lib/raftwood"]
   n3:
     <<: *node
     hostname: n3
-    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n3, RAFTWOOD_RAFT_HOST: n3}
-    ports: ["127.0.0.1:8084:8082", "127.0.0.1:6381:6379"]
+    environment:
+      <<: *settings
+      RAFTWOOD_NODE_NAME: n3
+      RAFTWOOD_RAFT_HOST: n3
+      RAFTWOOD_REDIS_ANNOUNCE_PORT: "6381"
+      RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26381"
+    ports: ["127.0.0.1:8084:8082", "127.0.0.1:6381:6379", "127.0.0.1:26381:26379"]
     volumes: ["n3:/var/lib/raftwood"]
 
 volumes:

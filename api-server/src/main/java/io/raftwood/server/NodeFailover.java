@@ -7,6 +7,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
@@ -61,9 +62,15 @@ final class NodeFailover {
   /** The hello in flight to each node, or its last one. */
   private final Map<String, Sent> sent = new HashMap<>();
 
-  private Deadline readyUntil = Deadline.after(Duration.ZERO);
+  private Optional<Grace> grace = Optional.empty();
   private long ticks;
   private volatile boolean stopping;
+
+  /** Whether this node leaves the choice of a master to the leader that is about to follow it. */
+  private volatile boolean handingOver;
+
+  /** The state that lasts for a while after the node was last ready, or has started. */
+  private record Grace(Deadline end, Hello.State state) {}
 
   private record Sent(Hello hello, long tick, CompletableFuture<Bytes> reply) {}
 
@@ -102,6 +109,7 @@ final class NodeFailover {
           ticks++;
           watchLeaders(endpoint, pubSub);
           greet();
+          repelLeadership();
         });
   }
 
@@ -147,7 +155,8 @@ final class NodeFailover {
       return;
     }
     Set<String> members = nodes.stream().map(NodeRecord::name).collect(Collectors.toSet());
-    boolean decides = node.replicas.find(first.get().name()).filter(RaftGroup::leads).isPresent();
+    boolean decides =
+        !handingOver && node.replicas.find(first.get().name()).filter(RaftGroup::leads).isPresent();
     Hello hello =
         election.tick(
             own(nodes),
@@ -172,6 +181,19 @@ final class NodeFailover {
                   Hello.LAYOUT.encode(hello),
                   HELLO_TIMEOUT);
       sent.put(other.name(), new Sent(hello, ticks, reply));
+    }
+  }
+
+  /** No build prefers a node that says it is warming up as a leader. */
+  private void repelLeadership() {
+    if (stopping) {
+      Bytes message = WarmingNodes.message(config.node().name());
+      for (NodeRecord other : node.cluster.nodes()) {
+        var unused =
+            node.runtime
+                .transport()
+                .call(other.raft(), PeerMessageKind.WARMING, message, HELLO_TIMEOUT);
+      }
     }
   }
 
@@ -213,25 +235,32 @@ final class NodeFailover {
     if (stopping) {
       return Hello.State.STOPPING;
     }
-    if (config.redis().port() + config.redis().tlsPort() > 0 && ready.getAsBoolean()) {
-      readyUntil = Deadline.after(UNREADY_MAX);
-      return Hello.State.READY;
+    boolean isReady = config.redis().port() + config.redis().tlsPort() > 0 && ready.getAsBoolean();
+    if (isReady || grace.isEmpty()) {
+      grace =
+          Optional.of(
+              new Grace(
+                  Deadline.after(UNREADY_MAX),
+                  isReady ? Hello.State.READY : Hello.State.UNAVAILABLE));
     }
-    return readyUntil.passed() || contact.isCutOff()
-        ? Hello.State.UNAVAILABLE
-        : Hello.State.SERVING;
+    if (contact.isCutOff()) {
+      return Hello.State.UNAVAILABLE;
+    }
+    return grace.get().end().passed() ? Hello.State.DEGRADED : grace.get().state();
   }
 
   /** Tells the other nodes that this one stops. */
   void beginStop() {
+    handingOver = true;
     stopping = true;
     tasks.run(node.runtime.ticker(), this::greet);
   }
 
   /** Blocks until Sentinel names another master, if there can be one. */
-  void awaitSuccessor() {
+  void awaitSuccessor(Deadline last) {
+    handingOver = false;
     Deadline end = Deadline.after(SUCCESSOR_AWAITED);
-    while (election.awaitsSuccessor() && !end.passed()) {
+    while (election.awaitsSuccessor() && !end.passed() && !last.passed()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
   }

@@ -186,8 +186,8 @@ final class NodeRedis {
   }
 
   /** Blocks until Sentinel names another node; returns when its clients should have followed. */
-  Deadline awaitSuccessor() {
-    failover.awaitSuccessor();
+  Deadline awaitSuccessor(Deadline last) {
+    failover.awaitSuccessor(last);
     boolean moving =
         endpoint.clients().size() > 0
             && view().heard().get().stream()

@@ -63,6 +63,10 @@ public final class ServerNode implements AutoCloseable {
   public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT, NodeSeeds.DIRECTORY);
 
   private static final Duration DRAIN_TIME = Duration.ofSeconds(10);
+
+  /** With {@link #DRAIN_TIME}, this leaves time to settle receipts before the process must end. */
+  private static final Duration HANDOVER_TIME = Duration.ofSeconds(15);
+
   private static final long POLL_NANOS = 10_000_000;
 
   private final NodeReplication node;
@@ -153,17 +157,19 @@ public final class ServerNode implements AutoCloseable {
 
   /** Sends clients and leadership elsewhere, while the node still serves. Blocks. */
   void drain() {
+    Deadline last = Deadline.after(HANDOVER_TIME.plus(drainDelay));
     handover.awaitSuccessors(!warmUp.isInProgress());
     Deadline delay = Deadline.after(drainDelay);
-    http.drain();
+    http.failReadiness();
     failover.beginStop();
-    handover.run();
-    Deadline moved = redis.awaitSuccessor();
-    while (!delay.passed() || !moved.passed()) {
+    handover.run(last);
+    Deadline moved = redis.awaitSuccessor(last);
+    while (!last.passed() && !(delay.passed() && moved.passed())) {
       LockSupport.parkNanos(POLL_NANOS);
     }
-    // An election or a preference may have brought leadership back meanwhile.
-    handover.run();
+    http.drain();
+    // An election may have brought leadership back meanwhile.
+    handover.run(last);
     node.membership.reportNow();
   }
 

@@ -27,7 +27,7 @@ public final class FeatureLevel {
   /** Adds the other commands of Redis 7.0, databases, metered work, splits and hash tags. */
   public static final int RELEASE_1_0 = 6;
 
-  /** Changes the texts of the Redis errors that name a limit. */
+  /** Adds the Sentinel port and retries of plain Redis writes, and changes some error texts. */
   public static final int RELEASE_1_1 = 7;
 
   /** The highest level that this build knows. */

@@ -100,7 +100,7 @@ public final class HttpEndpoint {
     this.gate =
         new ConnectionGate(
             settings.limits(),
-            (connection, extraTurn) -> open(connection, opener),
+            (connection, turns) -> open(connection, opener),
             context.metrics()::connectionRefused);
 
     showGauges();
@@ -173,11 +173,14 @@ public final class HttpEndpoint {
     return encrypted.stream().mapToInt(ClientPorts.Port::number).findFirst();
   }
 
-  /**
-   * Begins to stop: {@code /readyz} says 503 and every response closes its connection. New
-   * connections are still served, so that a load balancer has time to notice.
-   */
+  /** Has {@code /readyz} say 503, so that load balancers drop the node; it serves as before. */
+  public void failReadiness() {
+    shared.leaving().set(true);
+  }
+
+  /** Besides, every response closes its connection, and long requests end. */
   public void drain() {
+    failReadiness();
     context.draining().set(true);
   }
 

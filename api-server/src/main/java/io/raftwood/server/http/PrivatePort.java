@@ -69,7 +69,7 @@ public final class PrivatePort {
     SharedContext shared = endpoint.shared();
     ConnectionGate gate =
         new ConnectionGate(
-            shared.settings().limits(), (connection, extraTurn) -> admit(connection), reason -> {});
+            shared.settings().limits(), (connection, turns) -> admit(connection), reason -> {});
     try (ClientPorts.Port port = shared.ports().open(loopback.getHostAddress(), 0, gate)) {
       for (Socket socket : sockets) {
         socket.bind(new InetSocketAddress(loopback, 0));

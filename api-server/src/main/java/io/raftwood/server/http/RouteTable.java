@@ -77,7 +77,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
     routes.addAll(new CacheHandler(new CacheRequests(stores.cache(), settings.dialect())).routes());
     routes.addAll(new SyncHandler(admin.sync()).routes());
     routes.addAll(new InfoHandler(admin).routes());
-    routes.addAll(new ServiceHandler(admin, registry, shared::isDraining).routes());
+    routes.addAll(new ServiceHandler(admin, registry, shared::isLeaving).routes());
     routes.addAll(administration(passwords));
     routes.addAll(new ConsoleFiles().routes());
     List<Route> nested = List.copyOf(routes);

@@ -121,7 +121,7 @@ public final class RedisEndpoint {
     new PubSubMetrics(pubSub).register(registry);
     this.view =
         new NodeView(
-            () -> node.ready().getAsBoolean() && !shared.isDraining(),
+            () -> node.ready().getAsBoolean() && !shared.isLeaving(),
             node.cutOff(),
             node.heard(),
             node.expiredKeys(),
@@ -241,12 +241,13 @@ public final class RedisEndpoint {
   private ConnectionGate newGate(Protocol protocol) {
     return new ConnectionGate(
         context.shared().settings().limits(),
-        (connection, extraTurn) -> open(protocol, connection, extraTurn),
+        (connection, turns) -> open(protocol, connection, turns),
         context.metrics()::connectionRefused,
         FULL);
   }
 
-  private void open(Protocol protocol, StreamConnection connection, Runnable extraTurn) {
+  private void open(
+      Protocol protocol, StreamConnection connection, ConnectionGate.ExtraTurns turns) {
     InetSocketAddress client = connection.getPeerAddress(InetSocketAddress.class);
     InetSocketAddress node = connection.getLocalAddress(InetSocketAddress.class);
     if (client == null || node == null) {
@@ -273,7 +274,7 @@ public final class RedisEndpoint {
           clients.remove(session);
           session.executor().execute(opened::closed);
         });
-    opened.start(extraTurn);
+    opened.start(turns);
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {

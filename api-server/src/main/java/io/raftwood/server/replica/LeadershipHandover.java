@@ -76,15 +76,20 @@ public final class LeadershipHandover {
     return due.computeIfAbsent(group.group(), name -> group.status().appliedIndex());
   }
 
-  /** Blocks until other nodes lead the groups that are led here, for at most five seconds. */
-  public void run() {
+  /**
+   * Blocks until other nodes lead the groups that are led here, for at most five seconds and until
+   * {@code last}.
+   */
+  public void run(Deadline last) {
     List<BooleanSupplier> transfers = new ArrayList<>();
     for (JRaftGroup group : led()) {
       Map<String, PeerId> followers = followers(group);
       successor(group, followers)
           .ifPresent(node -> transfers.add(handOver(group, node, followers.get(node))));
     }
-    await(() -> transfers.stream().allMatch(BooleanSupplier::getAsBoolean), Deadline.after(LIMIT));
+    await(
+        () -> last.passed() || transfers.stream().allMatch(BooleanSupplier::getAsBoolean),
+        Deadline.after(LIMIT));
   }
 
   /**

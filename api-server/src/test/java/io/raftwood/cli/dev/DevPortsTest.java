@@ -78,6 +78,14 @@ class DevPortsTest {
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(6379);
   }
 
+  @Test
+  void aSentinelPortNeedsARedisPortAndIsNoneOfThem() {
+    DevCluster cluster = DevCluster.plan(directory, new DevCluster.Shape(3, 1, 10_000, 10_100));
+    Map<String, Integer> redis = Map.of("n1", 12_000, "n3", 12_002);
+    PrintWriter err = new PrintWriter(Writer.nullWriter());
+    assertThat(DevRedisPorts.besides(redis, cluster, 12_002, err)).isEqualTo(Map.of("n3", 12_004));
+  }
+
   private CliRun dev(int http, int raft) {
     String ports = "--http-port " + http + " --raft-port " + raft;
     String line = "dev --detach --nodes 1 " + ports + " --data " + directory;

@@ -1,21 +1,44 @@
 package io.raftwood.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RedisConfigTest {
+  private static RedisConfig load(String flags) {
+    return ConfigLoader.load(Optional.empty(), Map.of(), List.of(flags.split(" ", -1)))
+        .config()
+        .redis();
+  }
 
   @ParameterizedTest
-  @CsvSource({"'', false, true", "false, false, false", "true, true, true"})
-  void flushesDependOnWhetherTheSettingIsWritten(String text, boolean first, boolean others) {
-    RedisConfig config =
-        new RedisConfig(
-            SettingValues.DEFAULTS.with(
-                RedisConfig.ALLOW_FLUSH, RedisConfig.ALLOW_FLUSH.parse(text)));
-    assertThat(config.mayFlush(0)).isEqualTo(first);
-    assertThat(config.mayFlush(1)).isEqualTo(others);
-    assertThat(config.mayFlush(15)).isEqualTo(others);
+  @CsvSource({
+    "redis.sentinel-port=26379, needs redis.port",
+    "redis.port=6379 redis.sentinel-tls-port=26379, needs redis.tls-port",
+    "redis.port=6379 redis.sentinel-port=6379, already used by redis.port",
+    "redis.announce-host=0.0.0.0, redis.announce-host",
+    "redis.master-name=a/b, redis.master-name"
+  })
+  void aSentinelThatCannotWorkIsRefused(String flags, String message) {
+    assertThatThrownBy(() -> load(flags))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void onlyPortsThatAreOpenAreAnnounced() {
+    RedisConfig redis =
+        load("redis.port=1 redis.sentinel-port=2 redis.announce-port=3 redis.announce-tls-port=4");
+    assertThat(
+            Stream.of(RedisConfig.PORT, RedisConfig.SENTINEL_PORT, RedisConfig.TLS_PORT)
+                .map(redis::announced))
+        .containsExactly(3, 2, 0);
   }
 }

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a connection is like while its call is blocked. */
 class BlockingPortTest {
@@ -125,6 +127,28 @@ class BlockingPortTest {
       assertThat(client.bytes(4)).isEqualTo("*2\r\n");
     }
     await(":8\r\n", "LLEN", "q");
+  }
+
+  /** The pop commits on the I/O thread, so the selector has no turn before the reply. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "QUIT\r\n"})
+  void anElementGoesBackIfItsClientHasLeftUnnoticed(String lastRequest) throws IOException {
+    admin.ask("RPUSH", "q", "a");
+    try (RespClient client = connect("anna")) {
+      cluster.nextTake(
+          take ->
+              () -> {
+                try {
+                  client.send(lastRequest).endInput();
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+                return take.get();
+              });
+      // A read of this size leaves the connection no fair turn.
+      assertThat(client.send(request("BLPOP", "q", "x".repeat(20_000), "0")).rest()).isEmpty();
+    }
+    await(":1\r\n", "LLEN", "q");
   }
 
   @Test

@@ -65,6 +65,18 @@ class RedisAccessTest {
   }
 
   @Test
+  void aProxyNeedsNoPasswordToSeeThatTheNodeIsCutOff() throws IOException {
+    server.isCutOff();
+    try (RespClient client = server.connect()) {
+      assertThat(client.ask("PING")).startsWith("-CLUSTERDOWN ");
+      client.ask("AUTH", "anna", "pa");
+      assertThat(client.ask("PING")).startsWith("-CLUSTERDOWN ");
+      assertThat(client.ask("ROLE")).contains("master");
+      assertThat(client.ask("INFO", "replication")).contains("role:master");
+    }
+  }
+
+  @Test
   void rolesAllowWhatTheyName() throws IOException {
     try (RespClient client = server.connect()) {
       assertThat(client.ask("HELLO", "3", "AUTH", "anna", "pa")).startsWith("%7\r\n");

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 /** Limits, figures, the end of a port. */
@@ -156,7 +157,7 @@ class RedisPortTest {
       assertThat(first.ask("PING")).isEqualTo("+PONG\r\n");
       assertThat(second.ask("PING")).isEqualTo("+PONG\r\n");
       try (RespClient third = server.connect()) {
-        assertThat(third.rest()).isEmpty();
+        assertThat(third.rest()).isEqualTo("-ERR max number of clients reached\r\n");
       }
       assertThat(server.http.ask("GET", "/livez").status()).isEqualTo(200);
     }
@@ -196,6 +197,30 @@ class RedisPortTest {
       client.ask("NOSUCH", "k");
       assertThat(server.registry.scrape(name -> name.equals("raftwood_redis_commands")).toString())
           .isNotEmpty();
+    }
+  }
+
+  @Test
+  void aStoppingNodeLetsATransactionAndAPipelineFinish() throws Exception {
+    try (TestRedis server = TestRedis.inMemory(TestServer.settings());
+        RespClient busy = server.connect();
+        RespClient sending = server.connect();
+        RespClient idle = server.connect()) {
+      idle.ask("PING");
+      sending.send("PING\r\nECHO ").reply();
+      busy.ask("MULTI");
+      busy.ask("INCR", "n");
+      FutureTask<Void> stop =
+          new FutureTask<>(
+              () -> {
+                server.stop();
+                return null;
+              });
+      new Thread(stop).start();
+      assertThat(idle.rest()).isEmpty();
+      assertThat(busy.send("EXEC\r\n").rest()).isEqualTo("*1\r\n:1\r\n");
+      assertThat(sending.send("a\r\n").rest()).isEqualTo("$1\r\na\r\n");
+      stop.get();
     }
   }
 

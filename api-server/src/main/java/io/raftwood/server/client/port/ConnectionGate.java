@@ -37,10 +37,18 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
   public interface Protocol {
     /**
      * Takes over {@code connection}. Once a read has drained its socket, it seems empty until the
-     * selector has seen more input, or {@code extraTurn} has run.
+     * selector has seen more input, or it is given an extra turn.
      */
-    void open(StreamConnection connection, Runnable extraTurn);
+    void open(StreamConnection connection, ExtraTurns turns);
   }
+
+  /**
+   * Each allows one read for which the selector has not asked.
+   *
+   * @param ifFair does nothing once much was read that way
+   * @param always for a caller that bounds its reads itself
+   */
+  public record ExtraTurns(Runnable ifFair, Runnable always) {}
 
   /**
    * Hands connections to {@code inside} while there are fewer than {@code limits} say.
@@ -120,7 +128,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     raw.setConduit(
         new LazySuspendConduit(turns, new ReadReadyHandler.ChannelListenerHandler<>(raw)));
     StreamConnection connection = layer.apply(socket);
-    inside.open(connection, turns::grantExtraTurn);
+    inside.open(connection, new ExtraTurns(turns::grantExtraTurn, turns::forceTurn));
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();
     socket.setCloseListener(
         closed -> {

@@ -45,6 +45,11 @@ final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceCon
     }
   }
 
+  /** Allows one more read in any case. */
+  void forceTurn() {
+    readsLeft = Math.max(readsLeft, 1);
+  }
+
   @Override
   public void wakeupReads() {
     wakeups++;

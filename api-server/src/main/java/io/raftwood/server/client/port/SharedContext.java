@@ -23,7 +23,8 @@ import java.util.function.Supplier;
  *
  * @param budget memory for requests
  * @param replies memory for large replies that clients have not read yet
- * @param draining set when the node is about to stop, so that clients should go elsewhere
+ * @param leaving set when the node is about to stop, so that new clients should go elsewhere
+ * @param draining set when its connections and long requests should end too
  */
 public record SharedContext(
     HttpSettings settings,
@@ -33,6 +34,7 @@ public record SharedContext(
     ByteBudget replies,
     SlowLog slow,
     LongReads longReads,
+    AtomicBoolean leaving,
     AtomicBoolean draining) {
   /** A context with budgets that follow from the heap and {@code settings}. */
   public static SharedContext of(
@@ -48,6 +50,7 @@ public record SharedContext(
         account.part(settings.limits().bytesInFlightMax()),
         new SlowLog(settings.slow(), System::nanoTime),
         new LongReads(),
+        new AtomicBoolean(),
         new AtomicBoolean());
   }
 
@@ -58,7 +61,7 @@ public record SharedContext(
         ReadConsistency.LEASE, false, deadline, Optional.empty(), executor, bundle);
   }
 
-  public boolean isDraining() {
-    return draining.get();
+  public boolean isLeaving() {
+    return leaving.get();
   }
 }

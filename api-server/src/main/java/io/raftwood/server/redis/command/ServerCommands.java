@@ -72,7 +72,7 @@ public final class ServerCommands {
 
   /** A proxy's health check needs no password to see that the node is cut off. */
   private static void admitPing(NodeView node, Session session) {
-    if (node.cutOff().getAsBoolean() && !session.isScratch()) {
+    if (node.cutOff().getAsBoolean()) {
       throw LocalCommand.refused("CLUSTERDOWN", "this node reaches no leader: use another node");
     }
     Refusals.requireKnown(session.user());

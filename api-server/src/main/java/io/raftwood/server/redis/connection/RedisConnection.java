@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.server.client.port.ConnectionGate.ExtraTurns;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.redis.resp.ProtocolException;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -83,18 +84,18 @@ public final class RedisConnection implements ClientConnection {
     return session;
   }
 
-  /** Starts to read; {@code extraTurn} allows a read for which the selector has not asked. */
-  public void start(Runnable extraTurn) {
+  /** Starts to read. */
+  public void start(ExtraTurns turns) {
     calls.readInputBy(
         () -> {
           if (!inputEnded && !full) {
-            extraTurn.run();
+            turns.ifFair().run();
             read(false);
           }
         });
     calls
         .blocking()
-        .noticeClosingBy(() -> inputEnded || !connection.isOpen(), () -> readToEnd(extraTurn));
+        .noticeClosingBy(() -> inputEnded || !connection.isOpen(), () -> readToEnd(turns.always()));
     connection.getSourceChannel().getReadSetter().set(channel -> read(true));
     connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
     connection.getSourceChannel().resumeReads();
@@ -318,7 +319,7 @@ public final class RedisConnection implements ClientConnection {
   }
 
   private void endIfDone() throws IOException {
-    if (leaving && !session.transaction().isOpen() && session.transaction().watched().isEmpty()) {
+    if (leaving && isBetweenCommands()) {
       session.end();
     }
     if (inputEnded && !unparsed.hasRemaining()) {
@@ -330,6 +331,13 @@ public final class RedisConnection implements ClientConnection {
       connection.getSinkChannel().flush();
       watch();
     }
+  }
+
+  private boolean isBetweenCommands() {
+    return !unparsed.hasRemaining()
+        && requests.isBetweenRequests()
+        && !session.transaction().isOpen()
+        && session.transaction().watched().isEmpty();
   }
 
   /** Schedules a check of a client that the node waits for, or that has subscribed. */

@@ -29,11 +29,11 @@ public record Hello(String node, State state, String host, Ports plain, Ports tl
 
   /** Whether clients should use a node. Ordinals are part of the format. */
   public enum State {
-    /** It may become the master. */
+    /** It is ready, or was a moment ago, as during an election. */
     READY,
-    /** It was ready a moment ago, as during an election, and stays the master if it is. */
-    SERVING,
-    /** It is starting, cut off, or has not been ready for long. */
+    /** It has not been ready for long, but some data group works. */
+    DEGRADED,
+    /** It is starting, or cut off. */
     UNAVAILABLE,
     /** It still serves, but is about to shut down. */
     STOPPING
@@ -65,6 +65,6 @@ public record Hello(String node, State state, String host, Ports plain, Ports tl
   }
 
   boolean isAvailable() {
-    return state == State.READY || state == State.SERVING;
+    return state == State.READY || state == State.DEGRADED;
   }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,32 +77,46 @@ public final class MasterElection implements PeerService {
       majoritySince = OptionalLong.of(now);
     }
     tickNanos = now;
-    if (cluster.decides() && own.state() != State.STOPPING && needsMaster(now)) {
-      heard.values().stream()
-          .filter(each -> !isSilent(each))
-          .map(Heard::hello)
-          .filter(hello -> hello.state() == State.READY && hasRedisPort(hello))
-          .map(Hello::node)
-          .max(Comparator.comparingLong(cluster.groupsLed()).thenComparing(self::equals))
-          .ifPresent(node -> adopt(new Choice(choice.epoch() + 1, node)));
+    if (cluster.decides() && majoritySince.isPresent()) {
+      choose(own, cluster, now - majoritySince.getAsLong());
     }
     return own.with(choice);
   }
 
-  /** A node that was itself paused, cut off or down first gives the master time to be heard. */
-  private boolean needsMaster(long now) {
-    if (majoritySince.isEmpty()) {
-      return false;
-    }
+  /** Replaces the master by a node that is fitter, preferably one that leads. */
+  private void choose(Hello own, Cluster cluster, long listenedNanos) {
     Heard master = heard.get(choice.master());
-    if (master != null && !isSilent(master)) {
-      return !master.hello().isAvailable() || !hasRedisPort(master.hello());
+    // A node that was itself paused, cut off or down first gives the master time to be heard. The
+    // first leader of a cluster gives itself time to get ready.
+    boolean doubtful =
+        choice.equals(Choice.NONE)
+            ? own.state() != State.READY
+            : master == null || isSilent(master);
+    if (doubtful && listenedNanos <= silenceNanos / 2) {
+      return;
     }
-    return choice.equals(Choice.NONE) || now - majoritySince.getAsLong() > silenceNanos / 2;
+    int least = master == null ? 0 : fitness(master);
+    heard.values().stream()
+        .filter(one -> fitness(one) > least)
+        .max(
+            Comparator.comparingInt(this::fitness)
+                .thenComparingLong(one -> cluster.groupsLed().applyAsLong(one.hello().node()))
+                .thenComparing(one -> one.hello().node().equals(self)))
+        .ifPresent(one -> adopt(new Choice(choice.epoch() + 1, one.hello().node())));
   }
 
-  private static boolean hasRedisPort(Hello hello) {
-    return hello.plain().redis() > 0 || hello.tls().redis() > 0;
+  /**
+   * 0 for a node that cannot be the master; more if it is ready, and if all Sentinels can name it.
+   */
+  private int fitness(Heard one) {
+    Hello hello = one.hello();
+    if (isSilent(one) || !hello.isAvailable() || hello.plain().redis() + hello.tls().redis() == 0) {
+      return 0;
+    }
+    boolean nameable =
+        Stream.of(false, true)
+            .allMatch(tls -> hello.ports(tls).redis() > 0 || !hasSentinelPort(tls));
+    return 1 + (hello.state() == State.READY ? 2 : 0) + (nameable ? 1 : 0);
   }
 
   private void adopt(Choice other) {
@@ -114,9 +129,11 @@ public final class MasterElection implements PeerService {
   }
 
   private boolean hasSentinelPort() {
-    return heard.values().stream()
-        .map(Heard::hello)
-        .anyMatch(hello -> hello.plain().sentinel() > 0 || hello.tls().sentinel() > 0);
+    return hasSentinelPort(false) || hasSentinelPort(true);
+  }
+
+  private boolean hasSentinelPort(boolean encrypted) {
+    return heard.values().stream().anyMatch(one -> one.hello().ports(encrypted).sentinel() > 0);
   }
 
   private boolean hearsMajority() {
@@ -163,9 +180,7 @@ public final class MasterElection implements PeerService {
   public synchronized boolean awaitsSuccessor() {
     return isMaster()
         && hasSentinelPort()
-        && heard.values().stream()
-            .anyMatch(
-                one -> !isSilent(one) && one.hello().isAvailable() && hasRedisPort(one.hello()));
+        && heard.values().stream().anyMatch(one -> fitness(one) > 0);
   }
 
   /**
