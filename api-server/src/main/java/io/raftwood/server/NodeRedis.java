@@ -11,11 +11,12 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RetryKeys;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.DelegatingRedisStore;
-import io.raftwood.redis.store.KeyedTransactions;
+import io.raftwood.redis.store.KeyedWrites;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
@@ -86,22 +87,24 @@ final class NodeRedis {
     node.runtime.serve(PeerMessageKind.WAITS, blocking);
     registerMetrics();
     pubSub = pubSub(router, groups);
+    RetryKeys keys = new RetryKeys(node.levels::level);
     endpoint =
         new RedisEndpoint(
             ConfigTranslation.redis(config, identity),
             http.shared(),
-            store(config, router, groups),
+            store(config, router, keys, groups),
             pubSub,
-            router::bundle,
+            () -> router.bundle(keys),
             view(),
             node.registry);
     http.serveRedis(new RedisGateway(endpoint));
   }
 
-  private RedisStore store(ServerConfig config, RequestRouter router, KvGroups groups) {
+  private RedisStore store(
+      ServerConfig config, RequestRouter router, RetryKeys keys, KvGroups groups) {
     RedisStore routed =
         new ReplicatedRedisStore(
-            new KeyedTransactions(router, node.levels::level),
+            new KeyedWrites(router, keys),
             groups,
             config.redis()::mayFlush,
             config.redis().crossGroupWrites(),

@@ -39,6 +39,11 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload,
     return epoch == slotEpoch ? this : new Command(family, idempotencyKey, payload, epoch);
   }
 
+  /** This command with another idempotency key. */
+  public Command withKey(Optional<Bytes> key) {
+    return new Command(family, key, payload, slotEpoch);
+  }
+
   /** A command without idempotency key. */
   public static Command of(int family, Bytes payload) {
     return new Command(family, Optional.empty(), payload);

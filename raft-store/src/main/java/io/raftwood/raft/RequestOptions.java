@@ -68,6 +68,12 @@ public record RequestOptions(
         plannedAt);
   }
 
+  /** These options with another idempotency key. */
+  public RequestOptions withKey(Optional<Bytes> key) {
+    return new RequestOptions(
+        consistency, staleFallback, deadline, key, executor, bundle, plannedAt);
+  }
+
   /** These options for a request that relies on the groups of {@code slotEpoch}. */
   public RequestOptions plannedAt(int slotEpoch) {
     return new RequestOptions(

@@ -8,6 +8,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -205,7 +206,12 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   /** A new bundle that is sent through this router; for one thread. */
   public Bundle bundle() {
-    return new RoutedBundle(this);
+    return new RoutedBundle(this, Optional.empty());
+  }
+
+  /** A bundle that survives its leader's death; its commands' families must take retry keys. */
+  public Bundle bundle(RetryKeys keys) {
+    return new RoutedBundle(this, Optional.of(keys));
   }
 
   /**

@@ -8,6 +8,8 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -41,6 +43,7 @@ final class RoutedBundle implements Bundle {
   private static final String UNKNOWN = "";
 
   private final RequestRouter router;
+  private final Optional<RetryKeys> keys;
   private final Map<String, List<Asked<Command>>> commands = new LinkedHashMap<>();
   private final Map<Reading, List<Asked<Query>>> queries = new LinkedHashMap<>();
 
@@ -66,13 +69,15 @@ final class RoutedBundle implements Bundle {
       RequestOptions options,
       CompletableFuture<Replicated<Bytes>> reply) {}
 
-  RoutedBundle(RequestRouter router) {
-    this(router, new AtomicReference<>());
+  RoutedBundle(RequestRouter router, Optional<RetryKeys> keys) {
+    this(router, keys, new AtomicReference<>());
   }
 
-  private RoutedBundle(RequestRouter router, AtomicReference<String> parted) {
+  private RoutedBundle(
+      RequestRouter router, Optional<RetryKeys> keys, AtomicReference<String> parted) {
     this.parted = parted;
     this.router = router;
+    this.keys = keys;
     this.slotEpoch = router.locator().slotEpoch();
   }
 
@@ -177,7 +182,7 @@ final class RoutedBundle implements Bundle {
   }
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
-    RoutedBundle again = new RoutedBundle(router, parted);
+    RoutedBundle again = new RoutedBundle(router, keys, parted);
     again.counted = counted;
     writes.forEach(again::gatherCommand);
     reads.forEach(again::gatherQuery);
@@ -229,12 +234,7 @@ final class RoutedBundle implements Bundle {
     if (part == null) {
       return;
     }
-    Asked<Command> first = part.get(0);
-    router
-        .write(
-            first.owner(),
-            together(part, BundleCodec::ofCommands),
-            first.options().plannedAt(slotEpoch))
+    write(part)
         .whenComplete(
             (done, failure) -> {
               if (hasMoved(failure)) {
@@ -247,6 +247,20 @@ final class RoutedBundle implements Bundle {
               sendNext(parts);
               settle(part, done, failure);
             });
+  }
+
+  /** One retry key stands for the whole part, unless each of its commands has its own. */
+  private CompletableFuture<Replicated<Bytes>> write(List<Asked<Command>> part) {
+    Asked<Command> first = part.get(0);
+    Command command = together(part, BundleCodec::ofCommands);
+    RequestOptions options = first.options().plannedAt(slotEpoch);
+    if (keys.isEmpty() || part.stream().allMatch(one -> one.what().idempotencyKey().isPresent())) {
+      return router.write(first.owner(), command, options);
+    }
+    return keys.get()
+        .lend(
+            RetryKey.PLAIN_LEVEL,
+            key -> router.write(first.owner(), command.withKey(key), options));
   }
 
   private void ask(List<Asked<Query>> part) {

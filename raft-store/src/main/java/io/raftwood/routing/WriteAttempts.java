@@ -36,13 +36,18 @@ final class WriteAttempts extends Attempts {
       RequestOptions options) {
     super(router, owner, options);
     this.command = command;
-    this.hasRetryKeys = RetryKey.of(options.idempotencyKey()).isPresent() && hasRetryKeys(command);
+    this.hasRetryKeys = hasRetryKey(command) || allPartsHaveOne(command, options);
   }
 
-  private static boolean hasRetryKeys(Command command) {
+  private static boolean hasRetryKey(Command command) {
+    return RetryKey.of(command.idempotencyKey()).isPresent();
+  }
+
+  /** A bundle is sent with the options of its first part, so most need not be decoded. */
+  private static boolean allPartsHaveOne(Command command, RequestOptions options) {
     return command.family() == BundleCodec.FAMILY
-        ? BundleCodec.commands(command.payload()).stream().allMatch(WriteAttempts::hasRetryKeys)
-        : RetryKey.of(command.idempotencyKey()).isPresent();
+        && RetryKey.of(options.idempotencyKey()).isPresent()
+        && BundleCodec.commands(command.payload()).stream().allMatch(WriteAttempts::hasRetryKey);
   }
 
   @Override

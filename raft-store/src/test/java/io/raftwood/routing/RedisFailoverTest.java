@@ -13,25 +13,40 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.RetryKeys;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.EntryApplier;
+import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.failure.SlotsMovedException;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.store.KeyedTransactions;
+import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.redis.store.KeyedWrites;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +54,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes of Redis clients at a node whose leader applies them and dies before it answers. */
 class RedisFailoverTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration SILENCE = Duration.ofMillis(20);
+  private static final Bytes WRITER = Bytes.utf8("w".repeat(RetryKey.WRITER_BYTES));
   private static final RedisCommand INCR = command("incr", "n");
   private static final RedisCommand SCRIPT = command("eval", "return redis.call('incr','n')", "0");
 
@@ -57,9 +77,10 @@ class RedisFailoverTest {
       new RequestRouter(
           network, group -> Optional.empty(), network, timer, PATIENCE, SILENCE, query -> true);
   private InMemoryRedis group = new InMemoryRedis();
-  private int level = RetryKey.LEVEL;
+  private int level = RetryKey.PLAIN_LEVEL;
+  private final RetryKeys keys = new RetryKeys(() -> level);
   private final RedisStore store =
-      new ReplicatedRedisStore(new KeyedTransactions(router, () -> level), group, any -> false);
+      new ReplicatedRedisStore(new KeyedWrites(router, keys), group, any -> false);
 
   @BeforeEach
   void letTheFirstLeaderDie() {
@@ -79,8 +100,10 @@ class RedisFailoverTest {
     timer.shutdownNow();
   }
 
-  @Test
-  void aTransactionIsAppliedOnceAndGetsItsReply() {
+  @ParameterizedTest
+  @ValueSource(ints = {RetryKey.LEVEL, RetryKey.PLAIN_LEVEL})
+  void aTransactionIsAppliedOnceAndGetsItsReply(int clusterLevel) {
+    level = clusterLevel;
     List<Event> events = new ArrayList<>();
     group.onEvents(events::addAll);
     assertThat(ask(multi(INCR, command("publish", "news", "hello"))))
@@ -102,16 +125,169 @@ class RedisFailoverTest {
         .isEqualTo(new RedisReply.Array(List.of(number(2))));
   }
 
-  @Test
-  void pipelinedScriptsAreAppliedOnceAndInOrder() {
+  @ParameterizedTest
+  @ValueSource(ints = {RetryKey.LEVEL, RetryKey.PLAIN_LEVEL})
+  void pipelinedScriptsAreAppliedOnceAndInOrder(int clusterLevel) {
+    level = clusterLevel;
     assertThat(pipeline(SCRIPT, SCRIPT, SCRIPT))
         .extracting(reply -> reply.join().value())
         .containsExactly(number(1), number(2), number(3));
     assertThat(group.call("INCR", "n")).isEqualTo(number(4));
+    assertThat(sent(0).idempotencyKey()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"set k v nx", "incr n", "lpush list job", "publish news hello"})
+  void aPlainWriteIsAppliedOnceAndGetsItsReply(String call) {
+    InMemoryRedis undisturbed = new InMemoryRedis();
+    List<Event> expected = new ArrayList<>();
+    List<Event> events = new ArrayList<>();
+    undisturbed.onEvents(expected::addAll);
+    group.onEvents(events::addAll);
+    String[] words = call.split(" ", -1);
+
+    assertThat(ask(command(words))).isEqualTo(undisturbed.call(words));
+    assertThat(network.asked).containsExactly("node1", "node2");
+    assertThat(events).isNotEmpty().hasSameSizeAs(expected);
   }
 
   @Test
-  void aPipelineWithAPlainWriteIsNotSentAgain() {
+  void aPipelineIsAppliedOnceUnderOneKey() {
+    List<Event> events = new ArrayList<>();
+    group.onEvents(events::addAll);
+    RedisCommand push = command("lpush", "list", "job");
+    RedisCommand set = command("set", "k", "v", "nx");
+
+    assertThat(values(pipeline(INCR, set, push, command("publish", "news", "hello"), INCR)))
+        .containsExactly(number(1), RedisReply.OK, number(1), number(0), number(2));
+    assertThat(network.asked).containsExactly("node1", "node2");
+    assertThat(events).filteredOn(Message.class::isInstance).hasSize(1);
+    assertThat(group.call("LLEN", "list")).isEqualTo(number(1));
+    assertThat(resultAndExpiryRows()).isEqualTo(2);
+  }
+
+  @Test
+  void aPipelineOfOneWriteIsAppliedOnce() {
+    assertThat(values(pipeline(INCR))).containsExactly(number(1));
+    assertThat(sent(1).family()).isEqualTo(RedisCommand.FAMILY);
+  }
+
+  @Test
+  void scriptsAmongPlainWritesAreAppliedOnceAndInOrder() {
+    assertThat(values(pipeline(SCRIPT, INCR, SCRIPT, INCR)))
+        .containsExactly(number(1), number(2), number(3), number(4));
+    assertThat(group.call("INCR", "n")).isEqualTo(number(5));
+  }
+
+  @Test
+  void aPipelineOfSeveralBundlesKeepsItsOrder() {
+    RedisCommand[] calls = new RedisCommand[2 * BundleCodec.COMMANDS_MAX + 1];
+    Arrays.fill(calls, INCR);
+    assertThat(values(pipeline(calls)))
+        .isEqualTo(LongStream.rangeClosed(1, calls.length).mapToObj(n -> number(n)).toList());
+    assertThat(resultAndExpiryRows()).isEqualTo(2);
+  }
+
+  @Test
+  void theBundleOfABatchHasNoKey() {
+    pipeline(router.bundle(), INCR, INCR).forEach(RedisFailoverTest::assertUnknown);
+    assertThat(sent(0).idempotencyKey()).isEmpty();
+  }
+
+  @Test
+  void lateCopiesOfPlainWritesAndPipelinesAreIgnored() {
+    ask(INCR);
+    values(pipeline(INCR, INCR));
+    ask(INCR);
+    assertThat(List.of(group.apply(sent(0)), group.apply(sent(2))))
+        .containsOnly(Committed.FORGOTTEN);
+    assertThat(group.call("INCR", "n")).isEqualTo(number(5));
+  }
+
+  @Test
+  void plainWritesAndPipelinesInTurnShareOneRow() {
+    for (int i = 0; i < 20; i++) {
+      ask(command("set", "k" + i, "v"));
+      values(pipeline(INCR, INCR));
+      group.pass(45_000);
+    }
+    assertThat(resultAndExpiryRows()).isEqualTo(2);
+  }
+
+  @Test
+  void aGroupThatLagsBehindTheClustersLevelAppliesOneCopy() {
+    group = new InMemoryRedis(RetryKey.LEVEL);
+    assertThat(values(pipeline(INCR, INCR))).containsExactly(number(1), number(2));
+    ask(INCR);
+    group.apply(new KernelCommand.RaiseLevel(RetryKey.PLAIN_LEVEL).toCommand());
+    group.apply(sent(2));
+    assertThat(group.call("INCR", "n")).isEqualTo(number(4));
+    LevelGate gate = new LevelGate("data-0", List.of(new RedisMachine()));
+    assertThat(List.of(sent(0), sent(2)))
+        .allMatch(command -> gate.refusal(command, RetryKey.LEVEL).isEmpty());
+  }
+
+  @Test
+  void aPipelineGetsItsRepliesFromAGroupThatHasSplitSinceItsFirstCopy() {
+    network.replies(
+        "node2",
+        request -> {
+          split();
+          return replied(applyAtOldEpoch(sent(1)));
+        });
+    assertThat(values(pipeline(INCR, INCR))).containsExactly(number(1), number(2));
+  }
+
+  @Test
+  void aPlainWriteFollowsASplitBetweenItsCopies() {
+    network.replies(
+        "node2",
+        request -> {
+          if (request.slotEpoch() > 0) {
+            return applyLatest();
+          }
+          split();
+          return CompletableFuture.completedFuture(
+              ForwardReply.encode(new SlotsMovedException(request.group())));
+        });
+    assertThat(ask(INCR)).isEqualTo(number(1));
+    assertThat(network.requests).hasSize(3);
+  }
+
+  @Test
+  void aPipelineThatMayHaveBeenAppliedIsNotRegroupedAfterASplit() {
+    network.replies("node2", ForwardReply.encode(new SlotsMovedException("data-0")));
+    pipeline(INCR, INCR).forEach(RedisFailoverTest::assertUnknown);
+    assertThat(network.asked).containsExactly("node1", "node2");
+  }
+
+  @Test
+  void aLateCopyOfACrowdedWriteIsNotApplied() {
+    ask(INCR);
+    Command write = sent(0).withKey(Optional.of(new RetryKey(WRITER, 1).encode()));
+    group = new InMemoryRedis(RetryKey.PLAIN_LEVEL, new Crowding());
+    Command crowding = Command.of(Crowding.FAMILY, Bytes.EMPTY);
+    Bytes results = group.apply(BundleCodec.ofCommands(List.of(crowding, write)));
+
+    assertThat(List.of(BundleCodec.parts(results, 2).get(1), group.apply(write)))
+        .containsOnly(RedisReplyCodec.encode(RedisErrors.CROWDED));
+    assertThat(group.call("INCR", "n")).isEqualTo(number(1));
+  }
+
+  @Test
+  void onOtherFamiliesAKeyOfThatFormIsAnOrdinaryOne() {
+    group = new InMemoryRedis(RetryKey.PLAIN_LEVEL, new Crowding());
+    for (int sequence : List.of(2, 1)) {
+      Optional<Bytes> key = Optional.of(new RetryKey(WRITER, sequence).encode());
+      assertThat(group.apply(new Command(Crowding.FAMILY, key, Bytes.EMPTY)))
+          .isEqualTo(Bytes.EMPTY);
+    }
+    assertThat(resultAndExpiryRows()).isEqualTo(4);
+  }
+
+  @Test
+  void atLevel6APipelineWithAPlainWriteIsNotSentAgain() {
+    level = RetryKey.LEVEL;
     pipeline(SCRIPT, INCR).forEach(RedisFailoverTest::assertUnknown);
     assertThat(network.asked).containsExactly("node1");
   }
@@ -153,8 +329,9 @@ class RedisFailoverTest {
     assertThat(network.requests.get(0).timeLeftMillis()).isGreaterThan(SILENCE.toMillis());
   }
 
-  @Test
-  void aSilentLeaderIsGivenUpOnceAnotherLeads() {
+  @ParameterizedTest
+  @MethodSource("writes")
+  void aSilentLeaderIsGivenUpOnceAnotherLeads(List<RedisCommand> writes) {
     network.replies(
         "node1",
         request -> {
@@ -162,8 +339,16 @@ class RedisFailoverTest {
           network.leader = Optional.of("node2");
           return new CompletableFuture<>();
         });
-    assertThat(ask(SCRIPT)).isEqualTo(number(1));
+    assertThat(
+            writes.size() == 1
+                ? ask(writes.get(0))
+                : values(pipeline(writes.get(0), writes.get(1))).get(0))
+        .isEqualTo(number(1));
     assertThat(network.asked).containsExactly("node1", "node2");
+  }
+
+  static List<List<RedisCommand>> writes() {
+    return List.of(List.of(SCRIPT), List.of(INCR), List.of(INCR, INCR));
   }
 
   @Test
@@ -179,7 +364,8 @@ class RedisFailoverTest {
   }
 
   @Test
-  void aPlainWriteStoresNoResult() {
+  void atLevel6APlainWriteStoresNoResult() {
+    level = RetryKey.LEVEL;
     assertUnknown(store.execute(command("set", "k", "v"), options(Optional.empty())));
     assertThat(resultAndExpiryRows()).isZero();
   }
@@ -203,8 +389,48 @@ class RedisFailoverTest {
     assertThat(ask(multi(INCR))).isEqualTo(new RedisReply.Array(List.of(number(1))));
   }
 
+  /** Its commands use up their entry's budget. */
+  private static final class Crowding implements Machine {
+    static final int FAMILY = 200;
+
+    @Override
+    public int family() {
+      return FAMILY;
+    }
+
+    @Override
+    public Bytes apply(ApplyContext context, Bytes command) {
+      context.budget().end();
+      return command;
+    }
+
+    @Override
+    public Bytes query(QueryContext context, Bytes query) {
+      return query;
+    }
+  }
+
+  private void split() {
+    SlotRule rule = SlotRule.WHOLE_NAME;
+    int cut = SlotRange.ALL.to() - 1;
+    group.apply(new KernelCommand.PrepareSplit(SlotRange.ALL, rule, 0, cut).toCommand());
+    group.apply(
+        new KernelCommand.Split("data-1", cut, rule, 1, List.of(new PeerId("h", 1, 0)))
+            .toCommand());
+    assertThat(group.applier().ownership().epoch()).isEqualTo(1);
+  }
+
+  private Bytes applyAtOldEpoch(Command command) {
+    Bytes entry = EntryCodec.encode(group.clockMillis(), List.of(command));
+    long index = group.applier().position().index() + 1;
+    return group.applier().apply(group.tablet().newBatch(), index, 1, entry).results().get(0);
+  }
+
   private CompletableFuture<Bytes> applyLatest() {
-    Bytes result = group.apply(sent(network.requests.size() - 1));
+    return replied(group.apply(sent(network.requests.size() - 1)));
+  }
+
+  private static CompletableFuture<Bytes> replied(Bytes result) {
     return CompletableFuture.completedFuture(
         ForwardReply.encode(new ForwardReply.Result(result, 9, ReadConsistency.LINEARIZABLE)));
   }
@@ -218,7 +444,11 @@ class RedisFailoverTest {
   }
 
   private List<CompletableFuture<Replicated<RedisReply>>> pipeline(RedisCommand... commands) {
-    Bundle bundle = router.bundle();
+    return pipeline(router.bundle(keys), commands);
+  }
+
+  private List<CompletableFuture<Replicated<RedisReply>>> pipeline(
+      Bundle bundle, RedisCommand... commands) {
     RequestOptions options = options(Optional.of(bundle));
     var replies = Stream.of(commands).map(command -> store.execute(command, options)).toList();
     bundle.send();
@@ -238,6 +468,10 @@ class RedisFailoverTest {
       }
     }
     return rows;
+  }
+
+  private static List<RedisReply> values(List<CompletableFuture<Replicated<RedisReply>>> replies) {
+    return replies.stream().map(reply -> reply.join().value()).toList();
   }
 
   private static void assertUnknown(CompletableFuture<?> reply) {

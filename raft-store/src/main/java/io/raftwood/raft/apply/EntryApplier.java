@@ -257,16 +257,21 @@ public final class EntryApplier {
         // The original of this retry may have been applied before the split.
         return remembered(command).orElse(Committed.MOVED);
       }
-      if (command.family() != BundleCodec.FAMILY) {
-        return applyOne(command);
-      }
-      List<Command> parts = BundleCodec.commands(command.payload());
+      return command.family() == BundleCodec.FAMILY
+          ? remembered(command).orElseGet(() -> applyParts(command))
+          : applyOne(command);
+    }
+
+    private Bytes applyParts(Command bundle) {
+      List<Command> parts = BundleCodec.commands(bundle.payload());
       prefetch(batch, parts);
       List<Bytes> results = new ArrayList<>(parts.size());
       for (Command part : parts) {
         results.add(applyOne(part));
       }
-      return BundleCodec.results(results);
+      Bytes result = BundleCodec.results(results);
+      remember(bundle, result, false);
+      return result;
     }
 
     private Bytes applyOne(Command command) {
@@ -305,16 +310,24 @@ public final class EntryApplier {
       if (command.idempotencyKey().isEmpty() || TestFault.APPLY_TWICE.active()) {
         return Optional.empty();
       }
-      // A retry key is an ordinary one if its first copy came before the level was raised.
+      Optional<RetryKey> retryKey = retryKey(command);
+      if (retryKey.isPresent() && command.family() != Transaction.FAMILY) {
+        return retried(retryKey.get());
+      }
+      // A transaction's is an ordinary key if its first copy came before the level was raised.
       return idempotency
           .find(batch, command.family(), command.idempotencyKey().get(), start.clockMillis())
-          .or(() -> retryKey(command).flatMap(this::retried));
+          .or(() -> retryKey.flatMap(this::retried));
     }
 
     private Optional<RetryKey> retryKey(Command command) {
-      return level >= RetryKey.LEVEL && command.family() == Transaction.FAMILY
-          ? RetryKey.of(command.idempotencyKey())
-          : Optional.empty();
+      boolean counts =
+          switch (command.family()) {
+            case Transaction.FAMILY -> level >= RetryKey.LEVEL;
+            case BundleCodec.FAMILY -> true;
+            default -> machines.find(command.family()).filter(Machine::takesRetryKeys).isPresent();
+          };
+      return counts ? RetryKey.of(command.idempotencyKey()) : Optional.empty();
     }
 
     /** Bounds the size of stored results: after a failover, one entry can retry many entries. */
@@ -344,14 +357,20 @@ public final class EntryApplier {
         String where = "entry " + start.index() + ", family " + family;
         throw new IllegalStateException(where + ": a result of " + result.length() + " bytes");
       }
-      if (level < EntryBudget.LOOKUP_LEVEL || !machine.get().isCrowded(result)) {
-        remember(command, result);
-      }
+      remember(
+          command, result, level >= EntryBudget.LOOKUP_LEVEL && machine.get().isCrowded(result));
       return result;
     }
 
-    private void remember(Command command, Bytes result) {
-      if (command.idempotencyKey().isPresent()) {
+    private void remember(Command command, Bytes result, boolean crowded) {
+      if (command.idempotencyKey().isEmpty()) {
+        return;
+      }
+      Optional<RetryKey> retryKey = retryKey(command);
+      if (retryKey.isPresent()) {
+        // Also if crowded: it comes again under a new key, and no late copy may be applied then.
+        idempotency.storeRetried(batch, retryKey.get(), result, start.clockMillis());
+      } else if (!crowded) {
         Bytes key = command.idempotencyKey().get();
         idempotency.store(batch, command.family(), key, result, start.clockMillis());
       }
@@ -375,12 +394,8 @@ public final class EntryApplier {
       if (result instanceof TransactionResult.Crowded) {
         budget.end();
       }
-      Optional<RetryKey> retryKey = retryKey(command);
-      if (transaction.writes() && retryKey.isPresent()) {
-        // Also if crowded: it comes again under a new key, and no late copy may be applied then.
-        idempotency.storeRetried(batch, retryKey.get(), encoded, start.clockMillis());
-      } else if (transaction.writes() && !(result instanceof TransactionResult.Crowded)) {
-        remember(command, encoded);
+      if (transaction.writes()) {
+        remember(command, encoded, result instanceof TransactionResult.Crowded);
       }
       return encoded;
     }

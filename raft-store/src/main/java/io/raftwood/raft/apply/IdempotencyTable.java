@@ -30,7 +30,7 @@ final class IdempotencyTable {
       Bytes.of(Keyspace.META.tag(), KernelRow.RESULT_EXPIRY.tag());
   private static final KeyRange EXPIRIES = KeyRange.prefix(EXPIRY_PREFIX);
 
-  /** Bundles have no keys, so the rows of their family are free for the writers of retry keys. */
+  /** Bundles have only retry keys, so the rows of their family are free for the writers. */
   private static final int WRITERS = BundleCodec.FAMILY;
 
   /** A writer's expiry moves in such steps: each move leaves a deleted row for purges to skip. */

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.RetryKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,8 @@ public final class EntryCodec {
    * Packs commands of one slot epoch into one entry.
    *
    * @throws IllegalArgumentException when the stamp or the number of commands is out of range, or a
-   *     kernel command (family 0) is not alone, or one or a bundle carries an idempotency key
+   *     kernel command (family 0) is not alone or has a key, or a bundle has one that is no retry
+   *     key
    */
   public static Bytes encode(long stampMillis, List<Command> commands) {
     if (stampMillis < 0 || stampMillis > STAMP_MILLIS_MAX) {
@@ -60,7 +62,7 @@ public final class EntryCodec {
     for (Command command : commands) {
       if (breaksKernelRule(command, commands.size())) {
         throw new IllegalArgumentException(
-            "a kernel command is alone in its entry, and neither it nor a bundle has a key");
+            "a kernel command is alone and has no key, and a bundle has only a retry key");
       }
       writeCommand(writer, command);
     }
@@ -133,7 +135,7 @@ public final class EntryCodec {
       commands[i] = readCommand(reader).routedBy(epoch);
       if (breaksKernelRule(commands[i], count)) {
         throw new MalformedBytesException(
-            "a kernel command beside others or with a key, or a bundle with a key");
+            "a kernel command beside others or with a key, or a bundle with a client's key");
       }
     }
     reader.expectEnd();
@@ -149,13 +151,14 @@ public final class EntryCodec {
   }
 
   /**
-   * A barrier promises that the entry's state is the state right there: nothing may share it. Of a
-   * bundle only the parts have results to remember.
+   * A barrier promises that the entry's state is the state right there: nothing may share it. A
+   * bundle's result is remembered only for a writer.
    */
   private static boolean breaksKernelRule(Command command, int commands) {
-    boolean kernel = command.family() == KernelCommand.FAMILY;
-    boolean keyed = command.idempotencyKey().isPresent();
-    return kernel && commands != 1 || keyed && (kernel || command.family() == BundleCodec.FAMILY);
+    Optional<Bytes> key = command.idempotencyKey();
+    return command.family() == KernelCommand.FAMILY
+        ? commands != 1 || key.isPresent()
+        : command.family() == BundleCodec.FAMILY && key.isPresent() && RetryKey.of(key).isEmpty();
   }
 
   private static int encodedLength(List<Command> commands) {

@@ -41,6 +41,14 @@ public interface Machine {
   }
 
   /**
+   * Whether a key in the form of a {@link io.raftwood.raft.RetryKey} is one on this family's
+   * commands. Only for a family whose clients cannot choose such keys themselves.
+   */
+  default boolean takesRetryKeys() {
+    return false;
+  }
+
+  /**
    * Whether its work counts against the node's working memory. A machine that the node itself
    * depends on says no, and never waits behind heavy requests.
    */

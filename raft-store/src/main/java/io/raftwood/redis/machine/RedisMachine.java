@@ -358,6 +358,11 @@ public final class RedisMachine implements TransactionalMachine {
     return result.equals(CROWDED);
   }
 
+  @Override
+  public boolean takesRetryKeys() {
+    return true;
+  }
+
   /** As in Redis, a command that fails does not undo the others. */
   @Override
   public boolean isRefusal(Bytes command, Bytes result) {

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.RetryKey;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,14 @@ class BundleCodecTest {
         .hasMessage("bundle: family 255 in a bundle");
     Command keyed = new Command(255, Optional.of(Bytes.of(1)), bundle.payload());
     assertThatIllegalArgumentException().isThrownBy(() -> EntryCodec.encode(0, List.of(keyed)));
+  }
+
+  @Test
+  void aBundleMayHaveARetryKey() {
+    RetryKey key = new RetryKey(Bytes.utf8("w".repeat(RetryKey.WRITER_BYTES)), 7);
+    Command keyed = BundleCodec.ofCommands(List.of(PLAIN)).withKey(Optional.of(key.encode()));
+    assertThat(EntryCodec.decode(EntryCodec.encode(0, List.of(keyed))).commands())
+        .containsExactly(keyed);
   }
 
   @Test
