@@ -180,6 +180,16 @@ class RedisFailoverTest {
   }
 
   @Test
+  void longRepliesOfAMixedPipelineAreKeptEachByItself() {
+    String job = "j".repeat(40 << 10);
+    group.call("RPUSH", "list", job, job, job);
+    RedisCommand pop = command("lpop", "list");
+    RedisReply popped = new RedisReply.Bulk(Bytes.utf8(job));
+    assertThat(values(pipeline(INCR, pop, pop))).containsExactly(number(1), popped, popped);
+    assertThat(group.call("LLEN", "list")).isEqualTo(number(1));
+  }
+
+  @Test
   void aPipelineOfSeveralBundlesKeepsItsOrder() {
     RedisCommand[] calls = new RedisCommand[2 * BundleCodec.COMMANDS_MAX + 1];
     Arrays.fill(calls, INCR);

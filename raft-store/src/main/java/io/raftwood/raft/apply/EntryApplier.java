@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * The deterministic kernel of a group: turns committed entries into changes of a batch. Equal
@@ -270,8 +271,34 @@ public final class EntryApplier {
         results.add(applyOne(part));
       }
       Bytes result = BundleCodec.results(results);
-      remember(bundle, result, false);
+      boolean fits =
+          result.length() <= RetryKey.RESULT_BYTES_MAX || bundle.idempotencyKey().isEmpty();
+      remember(
+          bundle, fits ? result : replacingOwn(parts, results, part -> Committed.FORGOTTEN), false);
       return result;
+    }
+
+    /** Replaces the results of parts with keys of their own, which are stored under those. */
+    private Bytes replacingOwn(
+        List<Command> parts, List<Bytes> results, Function<Command, Bytes> replacement) {
+      List<Bytes> replaced = new ArrayList<>(results);
+      for (int i = 0; i < Math.min(parts.size(), results.size()); i++) {
+        if (parts.get(i).idempotencyKey().isPresent()) {
+          replaced.set(i, replacement.apply(parts.get(i)));
+        }
+      }
+      return BundleCodec.results(replaced);
+    }
+
+    private Bytes completed(Command bundle, Bytes stored) {
+      if (stored.equals(Committed.FORGOTTEN)) {
+        return stored;
+      }
+      List<Command> parts = BundleCodec.commands(bundle.payload());
+      List<Bytes> results = BundleCodec.parts(stored, BundleCodec.COMMANDS_MAX);
+      return results.contains(Committed.FORGOTTEN)
+          ? replacingOwn(parts, results, part -> remembered(part).orElse(Committed.FORGOTTEN))
+          : stored;
     }
 
     private Bytes applyOne(Command command) {
@@ -302,6 +329,10 @@ public final class EntryApplier {
         changes.dropBehind(reported);
         revision = before;
         containment.undone(start.index(), command.family(), e);
+        if (level >= RetryKey.PLAIN_LEVEL && retryKey(command).isPresent()) {
+          // Run again, it might succeed behind the commands that followed it.
+          remember(command, Committed.UNDONE, false);
+        }
         return Committed.UNDONE;
       }
     }
@@ -311,6 +342,9 @@ public final class EntryApplier {
         return Optional.empty();
       }
       Optional<RetryKey> retryKey = retryKey(command);
+      if (retryKey.isPresent() && command.family() == BundleCodec.FAMILY) {
+        return retried(retryKey.get()).map(stored -> completed(command, stored));
+      }
       if (retryKey.isPresent() && command.family() != Transaction.FAMILY) {
         return retried(retryKey.get());
       }

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
@@ -44,6 +45,11 @@ class ContainmentTest {
     @Override
     public int family() {
       return FAMILY;
+    }
+
+    @Override
+    public boolean takesRetryKeys() {
+      return true;
     }
 
     @Override
@@ -123,6 +129,18 @@ class ContainmentTest {
     List<Bytes> results = BundleCodec.parts(apply(bundle).results().get(0), 3);
     assertThat(results).map(Committed.UNDONE::equals).containsExactly(false, true, false);
     assertThat(told).containsExactly("undone 1 9");
+  }
+
+  @Test
+  void aRetryOfAnUndoneCommandIsNotRunAgain() {
+    RetryKey key = new RetryKey(Bytes.utf8("w".repeat(RetryKey.WRITER_BYTES)), 1);
+    Command keyed = command(THROWS).withKey(Optional.of(key.encode()));
+    ReplicaState.Round round = replica().beginRound();
+    round.apply(
+        1, 1, entry(List.of(new KernelCommand.RaiseLevel(RetryKey.PLAIN_LEVEL).toCommand())));
+    assertThat(round.apply(2, 1, entry(List.of(keyed, keyed))).results())
+        .containsOnly(Committed.UNDONE);
+    assertThat(told).hasSize(1);
   }
 
   @Test
