@@ -36,7 +36,7 @@ class RedisWorkloadsTest {
   @ValueSource(strings = {Workloads.REDIS, Workloads.OBJECTS, Workloads.SCRIPTS})
   void nothingIsWrongWithoutFaults(String name) throws IOException {
     assertThat(run(name))
-        .hasSize(Map.of(Workloads.REDIS, 4, Workloads.OBJECTS, 2, Workloads.SCRIPTS, 3).get(name))
+        .hasSize(Map.of(Workloads.REDIS, 5, Workloads.OBJECTS, 2, Workloads.SCRIPTS, 3).get(name))
         .allMatch(result -> result.status() == CheckResult.Status.PASSED);
   }
 

@@ -1,6 +1,8 @@
 package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.torture.check.CheckResult;
+import io.raftwood.bench.torture.check.CounterCheck;
+import io.raftwood.bench.torture.check.Observation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,25 +11,48 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
- * The Redis workload. Transfers watch two accounts, read them and write the new balances: a stale
- * balance or a partial transfer changes the total. A client never retries a command of unknown
- * outcome. Registers and pipelines are in {@link RedisStrings}, counters in {@link RedisCounters}.
+ * The Redis workload. Counters of all types are incremented, and no increment may count twice.
+ * Transfers watch two accounts, read them and write the new balances: a stale balance or a partial
+ * transfer changes the total. A client never retries a command of unknown outcome. Registers and
+ * pipelines are in {@link RedisStrings}, exact counts of plain writes in {@link RedisTallies}.
  */
 public final class RedisWorkload implements Workload {
   private static final int ACCOUNTS = 5;
   private static final long BALANCE = 100;
 
+  /** Further clients send only plain writes, in bursts, so that faults meet some in flight. */
+  private static final int MIXED_CLIENTS = 5;
+
+  private static final int BURST = 10;
+
+  private static final List<Counter> COUNTERS =
+      List.of(
+          new Counter("INCR counter:0", "GET counter:0"),
+          new Counter("INCR counter:1", "GET counter:1"),
+          new Counter("HINCRBY counters a 1", "HGET counters a"),
+          new Counter("ZINCRBY scores 1 a", "ZSCORE scores a"));
+
   private final Queue<RedisClient> clients = new ConcurrentLinkedQueue<>();
-  private final RedisCounters counters = new RedisCounters();
+  private final Queue<Observation> counts = new ConcurrentLinkedQueue<>();
   private final Queue<String> faults = new ConcurrentLinkedQueue<>();
   private final RedisStrings strings = new RedisStrings();
+  private final RedisTallies tallies = new RedisTallies();
   private final AtomicLong looks = new AtomicLong();
+
+  /** The commands that increment and read a counter. */
+  private record Counter(String raise, String read) {}
 
   @Override
   public String name() {
     return Workloads.REDIS;
+  }
+
+  @Override
+  public int clientsAlone() {
+    return 16;
   }
 
   @Override
@@ -55,7 +80,10 @@ public final class RedisWorkload implements Workload {
       for (int node = 0; node < endpoints.redis().size(); node++) {
         int asked = node;
         FinalReads.require("all accounts", () -> last.look(asked));
-        counters.readAll(last.session, asked);
+        for (Counter counter : COUNTERS) {
+          FinalReads.require(counter.read(), () -> last.read(asked, counter));
+        }
+        tallies.readAll(last.session, asked);
         for (String key : RedisStrings.REGISTERS) {
           FinalReads.require(key, () -> strings.get(last.session, last.number, asked, key));
         }
@@ -76,7 +104,8 @@ public final class RedisWorkload implements Workload {
         faults.isEmpty()
             ? CheckResult.passed(name, figures)
             : CheckResult.failed(name, faults.toString()),
-        counters.check(),
+        CounterCheck.check("redis: every increment once", List.copyOf(counts)),
+        tallies.check(),
         strings.checkRegisters(),
         strings.checkPipelines());
   }
@@ -85,7 +114,9 @@ public final class RedisWorkload implements Workload {
   public void keep(Path directory) throws IOException {
     strings.keep(directory);
     Files.write(directory.resolve("redis.txt"), faults);
-    counters.keep(directory);
+    Files.write(
+        directory.resolve("redis-counters.jsonl"),
+        counts.stream().map(Observation::toJson).toList());
   }
 
   private final class RedisClient implements Client {
@@ -106,9 +137,13 @@ public final class RedisWorkload implements Workload {
     @Override
     public boolean step() {
       int node = session.anyNode();
-      int choice = session.random().nextInt(24);
+      if (number >= MIXED_CLIENTS) {
+        return IntStream.range(0, BURST).allMatch(i -> tallies.step(session, number, node));
+      }
+      Counter counter = COUNTERS.get(session.random().nextInt(COUNTERS.size()));
+      int choice = session.random().nextInt(20);
       if (choice >= 16) {
-        return counters.raiseOwn(session, number, node);
+        return tallies.step(session, number, node);
       }
       if (choice >= 10) {
         return strings.step(session, number, node);
@@ -117,9 +152,9 @@ public final class RedisWorkload implements Workload {
         return transfer(node);
       }
       if (choice < 7) {
-        return counters.raiseShared(session, node);
+        return raise(node, counter);
       }
-      return choice < 8 ? look(node) : counters.readShared(session, node);
+      return choice < 8 ? look(node) : read(node, counter);
     }
 
     @Override
@@ -129,6 +164,32 @@ public final class RedisWorkload implements Workload {
 
     private String transfers() {
       return "{account}:" + (char) ('a' + number);
+    }
+
+    private boolean raise(int node, Counter counter) {
+      long start = session.now();
+      Object reply = session.ask(node, counter.raise());
+      if (reply instanceof RedisConnection.Refusal refusal) {
+        if (refusal.isUnknown()) {
+          counts.add(Observation.unknown(counter.read(), start));
+        }
+        return false;
+      }
+      // A score is a bulk string.
+      long value = Long.parseLong(reply.toString());
+      counts.add(Observation.of(counter.read(), true, start, session.now(), value));
+      return true;
+    }
+
+    boolean read(int node, Counter counter) {
+      long start = session.now();
+      Object reply = session.ask(node, counter.read());
+      if (reply instanceof RedisConnection.Refusal) {
+        return false;
+      }
+      long value = reply instanceof String text ? Long.parseLong(text) : 0;
+      counts.add(Observation.of(counter.read(), false, start, session.now(), value));
+      return true;
     }
 
     private boolean transfer(int node) {
