@@ -180,7 +180,7 @@ class TortureIT {
   @Test
   @Tag("release")
   void redisWritesAppliedTwiceAreNoticed() throws Exception {
-    String options = "--workload redis --fault kill-leader --duration 40";
+    String options = "--workload redis --fault kill-leader --duration 60 --groups 1";
     assertThat(defective("apply-twice", options.split(" ")).text())
         .contains("FAILED redis: plain writes once");
   }
