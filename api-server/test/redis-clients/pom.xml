@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- The large clients that RedisIT tries on request. No module of the build: Lettuce needs another netty than bolt. -->
+  <!-- The large clients that the tests try on request. No module of the build: Lettuce needs another netty than bolt. -->
   <groupId>io.raftwood</groupId>
   <artifactId>redis-clients</artifactId>
   <version>0</version>
@@ -20,6 +20,11 @@
       <groupId>org.springframework.data</groupId>
       <artifactId>spring-data-redis</artifactId>
       <version>4.2.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>4.8.0</version>
     </dependency>
   </dependencies>
 

@@ -1,0 +1,143 @@
+package io.raftwood.it;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Carries the traffic between node processes, so that one can be cut off from the others but not
+ * from its clients. Each node has a hosts file of its own, which leads it to relays of its own.
+ */
+final class RaftRelays implements AutoCloseable {
+  private static final int NOBODY = -1;
+
+  private final List<Integer> ports;
+  private final List<ServerSocket> listeners = new ArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private int isolated = NOBODY;
+
+  /** Listens; {@code ports} are those of {@link ProcessCluster#open}. */
+  RaftRelays(List<Integer> ports) throws IOException {
+    this.ports = ports;
+    for (int from = 0; from < nodes(); from++) {
+      for (int to = 0; to < nodes(); to++) {
+        if (from != to) {
+          listen(from, to);
+        }
+      }
+    }
+  }
+
+  /** The environment that makes {@code node} use the relays. */
+  Map<String, String> environment(int node, Path directory) throws IOException {
+    List<String> hosts = new ArrayList<>(List.of("127.0.0.1 localhost"));
+    StringJoiner members = new StringJoiner(",");
+    for (int to = 0; to < nodes(); to++) {
+      hosts.add(address(node, to) + " " + host(to));
+      members.add(
+          "n%d=127.0.0.1:%d/%s:%d".formatted(to + 1, ports.get(2 * to), host(to), port(to)));
+    }
+    Path file = Files.write(directory.resolve("hosts-" + node), hosts);
+    return Map.of(
+        "JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + file,
+        // The names lead to loopback, but a node judges them by their text.
+        "RAFTWOOD_INSECURE", "true",
+        "RAFTWOOD_RAFT_HOST", host(node),
+        "RAFTWOOD_CLUSTER_INITIAL_NODES", members.toString());
+  }
+
+  /** Holds back all to and from {@code node}. As when packets are lost, no connection ends. */
+  synchronized void isolate(int node) {
+    isolated = node;
+    notifyAll();
+  }
+
+  void heal() {
+    isolate(NOBODY);
+  }
+
+  private synchronized void awaitLink(int one, int other) throws InterruptedException {
+    while (isolated == one || isolated == other) {
+      wait();
+    }
+  }
+
+  private int nodes() {
+    return ports.size() / 2;
+  }
+
+  private int port(int node) {
+    return ports.get(2 * node + 1);
+  }
+
+  private static String host(int node) {
+    return "n" + (node + 1) + ".test";
+  }
+
+  private static String address(int from, int to) {
+    return from == to ? "127.0.0.1" : "127.0.1." + (from + 1);
+  }
+
+  private void listen(int from, int to) throws IOException {
+    ServerSocket listener = new ServerSocket(port(to), 0, InetAddress.getByName(address(from, to)));
+    listeners.add(listener);
+    threads.execute(
+        () -> {
+          while (!listener.isClosed()) {
+            try {
+              relay(listener.accept(), from, to);
+            } catch (IOException e) {
+              // The node is down, or the test is over.
+            }
+          }
+        });
+  }
+
+  private void relay(Socket caller, int from, int to) throws IOException {
+    try {
+      Socket called = new Socket(address(to, to), port(to));
+      threads.execute(() -> copy(caller, called, from, to));
+      threads.execute(() -> copy(called, caller, to, from));
+    } catch (IOException e) {
+      caller.close();
+      throw e;
+    }
+  }
+
+  private void copy(Socket source, Socket sink, int from, int to) {
+    byte[] buffer = new byte[1 << 16];
+    try (source;
+        sink) {
+      sink.setTcpNoDelay(true);
+      InputStream in = source.getInputStream();
+      while (true) {
+        int count = in.read(buffer);
+        awaitLink(from, to);
+        if (count < 0) {
+          return;
+        }
+        sink.getOutputStream().write(buffer, 0, count);
+      }
+    } catch (IOException | InterruptedException e) {
+      // Both nodes see their connection end.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ServerSocket listener : listeners) {
+      listener.close();
+    }
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,83 @@
+import io.lettuce.core.ReadFrom;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.masterreplica.MasterReplica;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.redisson.Redisson;
+import org.redisson.config.Config;
+import org.springframework.data.redis.connection.RedisSentinelConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Lettuce, Spring Data Redis and Redisson. WritingClients says how this is called. */
+public final class NettyWriters {
+  private static final List<String> NODES =
+      Stream.of(System.getenv("SENTINELS").split(",")).map(port -> "127.0.0.1:" + port).toList();
+
+  public static void main(String[] names) {
+    for (String name : names) {
+      Runnable increment =
+          switch (name) {
+            case "Lettuce" -> lettuce(name);
+            case "Spring" -> spring(name);
+            case "Redisson" -> redisson(name);
+            default -> throw new IllegalArgumentException(name);
+          };
+      new Thread(() -> write(name, increment)).start();
+    }
+  }
+
+  private static Runnable lettuce(String key) {
+    var uri =
+        RedisURI.create(
+            "redis-sentinel://app:secret@" + String.join(",", NODES) + "?timeout=5s#mymaster");
+    uri.getSentinels().forEach(node -> node.setTimeout(Duration.ofSeconds(1)));
+    var connection = MasterReplica.connect(RedisClient.create(), StringCodec.UTF8, uri);
+    return () -> connection.sync().incr(key);
+  }
+
+  private static Runnable spring(String key) {
+    var sentinels = new RedisSentinelConfiguration("mymaster", new LinkedHashSet<>(NODES));
+    sentinels.setUsername("app");
+    sentinels.setPassword("secret");
+    var client =
+        LettuceClientConfiguration.builder()
+            .readFrom(ReadFrom.UPSTREAM)
+            .commandTimeout(Duration.ofSeconds(5));
+    var factory = new LettuceConnectionFactory(sentinels, client.build());
+    factory.start();
+    var values = new StringRedisTemplate(factory).opsForValue();
+    return () -> values.increment(key);
+  }
+
+  private static Runnable redisson(String key) {
+    var config = new Config().setUsername("app").setPassword("secret");
+    config
+        .useSentinelServers()
+        .setMasterName("mymaster")
+        .addSentinelAddress(NODES.stream().map(node -> "redis://" + node).toArray(String[]::new))
+        .setConnectTimeout(2000)
+        .setTimeout(5000);
+    return Redisson.create(config).getAtomicLong(key)::incrementAndGet;
+  }
+
+  private static void write(String name, Runnable increment) {
+    while (true) {
+      long begun = System.currentTimeMillis();
+      String outcome = "ok";
+      try {
+        increment.run();
+      } catch (RuntimeException e) {
+        outcome = e.toString();
+      }
+      System.out.println(name + " " + begun + " " + System.currentTimeMillis() + " " + outcome);
+      LockSupport.parkNanos(50_000_000);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+// ioredis and node-redis. WritingClients says how this is called.
+const { setTimeout: pause } = require('node:timers/promises');
+
+const nodes = () => process.env.SENTINELS.split(',').map((port) => ({ host: '127.0.0.1', port: Number(port) }));
+const [username, password] = ['app', 'secret'];
+
+function ioredis() {
+  const Redis = require('ioredis');
+  return new Redis({
+    name: 'mymaster', sentinels: nodes(), username, password,
+    failoverDetector: true, sentinelCommandTimeout: 1000, connectTimeout: 2000,
+  }).on('error', console.error);
+}
+
+function nodeRedis({ createSentinel }) {
+  return createSentinel({
+    name: 'mymaster', sentinelRootNodes: nodes(), scanInterval: 10000,
+    nodeClientOptions: { username, password },
+    sentinelClientOptions: { pingInterval: 1000, socket: { connectTimeout: 2000, socketTimeout: 2000 } },
+  }).on('error', console.error).connect();
+}
+
+const clients = {
+  ioredis,
+  'node-redis': () => nodeRedis(require('redis')),
+  'node-redis-5': () => nodeRedis(require('redis-5')),
+};
+
+process.argv.slice(2).forEach(async (name) => {
+  const client = await clients[name]();
+  for (;;) {
+    const begun = Date.now();
+    const outcome = await client.incr(name).then(() => 'ok', String);
+    console.log(`${name} ${begun} ${Date.now()} ${outcome}`);
+    await pause(50);
+  }
+});
