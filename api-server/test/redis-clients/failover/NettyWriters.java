@@ -64,7 +64,13 @@ public final class NettyWriters {
         .addSentinelAddress(NODES.stream().map(node -> "redis://" + node).toArray(String[]::new))
         .setConnectTimeout(2000)
         .setTimeout(5000);
-    return Redisson.create(config).getAtomicLong(key)::incrementAndGet;
+    var counter = Redisson.create(config).getAtomicLong(key);
+    // By default it reads from the replicas.
+    return () -> {
+      if (counter.incrementAndGet() > counter.get()) {
+        throw new AssertionError("a stale read");
+      }
+    };
   }
 
   private static void write(String name, Runnable increment) {

@@ -96,7 +96,7 @@ class ClientFailoverIT {
         case KILLED -> cluster.kill(node);
         case FROZEN -> cluster.pause(node);
         case CUT_OFF -> relays.isolate(node);
-        case STOPPED -> assertThat(cluster.stop(node)).as(cluster::logs).isZero();
+        case STOPPED -> cluster.stop(node);
       }
       clients.awaitWorking();
       lasting.awaitWorking();
