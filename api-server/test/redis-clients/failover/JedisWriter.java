@@ -32,7 +32,7 @@ public final class JedisWriter {
         outcome = e.toString();
       }
       System.out.println(name + " " + begun + " " + System.currentTimeMillis() + " " + outcome);
-      LockSupport.parkNanos(50_000_000);
+      LockSupport.parkNanos(100_000_000);
     }
   }
 }

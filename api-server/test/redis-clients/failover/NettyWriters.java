@@ -83,7 +83,7 @@ public final class NettyWriters {
         outcome = e.toString();
       }
       System.out.println(name + " " + begun + " " + System.currentTimeMillis() + " " + outcome);
-      LockSupport.parkNanos(50_000_000);
+      LockSupport.parkNanos(100_000_000);
     }
   }
 }

@@ -15,8 +15,10 @@ function ioredis() {
 function nodeRedis({ createSentinel }) {
   return createSentinel({
     name: 'mymaster', sentinelRootNodes: nodes(), scanInterval: 10000,
-    nodeClientOptions: { username, password },
-    sentinelClientOptions: { pingInterval: 1000, socket: { connectTimeout: 2000, socketTimeout: 2000 } },
+    nodeClientOptions: { username, password, socket: { reconnectStrategy: false } },
+    sentinelClientOptions: {
+      disableClientInfo: true, pingInterval: 1000, socket: { connectTimeout: 2000, socketTimeout: 2000 },
+    },
   }).on('error', console.error).connect();
 }
 
@@ -32,6 +34,6 @@ process.argv.slice(2).forEach(async (name) => {
     const begun = Date.now();
     const outcome = await client.incr(name).then(() => 'ok', String);
     console.log(`${name} ${begun} ${Date.now()} ${outcome}`);
-    await pause(50);
+    await pause(100);
   }
 });

@@ -30,7 +30,7 @@ def write(name):
         except redis.RedisError as error:
             outcome = repr(error)
         os.write(1, f"{name} {begun} {time.time_ns() // 10**6} {outcome}\n".encode())
-        time.sleep(0.05)
+        time.sleep(0.1)
 
 
 for argument in sys.argv[1:]:

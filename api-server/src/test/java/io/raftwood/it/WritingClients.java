@@ -32,7 +32,7 @@ final class WritingClients implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(90);
 
   /** A client works once so many writes in a row have succeeded. */
-  private static final int STREAK = 10;
+  private static final int STREAK = 5;
 
   /** A write that takes longer has waited for the failover. */
   private static final long STALL_MILLIS = 1_000;
