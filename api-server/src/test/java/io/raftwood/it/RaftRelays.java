@@ -49,11 +49,15 @@ final class RaftRelays implements AutoCloseable {
     }
     Path file = Files.write(directory.resolve("hosts-" + node), hosts);
     return Map.of(
-        "JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + file,
+        "JAVA_TOOL_OPTIONS",
+        "-Djdk.net.hosts.file=" + file,
         // The names lead to loopback, but a node judges them by their text.
-        "RAFTWOOD_INSECURE", "true",
-        "RAFTWOOD_RAFT_HOST", host(node),
-        "RAFTWOOD_CLUSTER_INITIAL_NODES", members.toString());
+        "RAFTWOOD_INSECURE",
+        "true",
+        "RAFTWOOD_RAFT_HOST",
+        host(node),
+        "RAFTWOOD_CLUSTER_INITIAL_NODES",
+        members.toString());
   }
 
   /** Holds back all to and from {@code node}. As when packets are lost, no connection ends. */

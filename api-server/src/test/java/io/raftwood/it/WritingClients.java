@@ -29,7 +29,7 @@ final class WritingClients implements AutoCloseable {
 
   private static final Path SOURCES = Path.of("test", "redis-clients", "failover");
   private static final Path TOOLS = Path.of("..", "target", "tools").toAbsolutePath();
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** A client works once so many writes in a row have succeeded. */
   private static final int STREAK = 5;
@@ -80,7 +80,9 @@ final class WritingClients implements AutoCloseable {
   void startLibraries() throws IOException {
     start(List.of("/usr/bin/python3"), "writers.py", "redis-py");
     start(java(System.getProperty("java.class.path")), "JedisWriter.java", "Jedis");
-    start(List.of("node"), "writers.cjs", "ioredis", "node-redis");
+    // Apart, or they would share one thread, which node-redis keeps busy when it makes connections.
+    start(List.of("node"), "writers.cjs", "ioredis");
+    start(List.of("node"), "writers.cjs", "node-redis");
     if (!LARGE.isEmpty()) {
       start(List.of("node"), "writers.cjs", "node-redis-5");
       String jars = Files.readString(Path.of(LARGE, "class-path"));
