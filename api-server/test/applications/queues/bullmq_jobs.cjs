@@ -1,9 +1,14 @@
 // BullMQ, in database 2.
 const assert = require('node:assert/strict');
+const { createInterface } = require('node:readline');
 const { FlowProducer, Queue, QueueEvents, Worker } = require('bullmq');
 
 const sentinels = process.env.PORTS.split(',').map((port) => ({ host: '127.0.0.1', port: Number(port) }));
-const connection = { name: 'mymaster', sentinels, db: 2 };
+const connection = {
+  name: 'mymaster', sentinels, db: 2,
+  failoverDetector: true, sentinelCommandTimeout: 2000, connectTimeout: 2000,
+  disconnectTimeout: 5000, socketTimeout: 15000,
+};
 const report = (error) => console.log(`error: ${error.message}`);
 
 const handlers = {
@@ -18,15 +23,15 @@ const handlers = {
 
 async function work() {
   // With the defaults, a job whose worker never learned of it would wait for up to a minute.
-  const recovery = { lockDuration: 5000, stalledInterval: 2000, maxStalledCount: 10 };
+  const recovery = { lockDuration: 10000, stalledInterval: 2000, maxStalledCount: 10 };
   const worker = new Worker('jobs', async (job) => handlers[job.name](job), { connection, ...recovery });
   await worker.on('error', report).waitUntilReady();
   console.log('ready');
 }
 
-async function submit(first, end) {
+async function submit() {
   const queue = new Queue('jobs', { connection }).on('error', report);
-  for (let number = Number(first); number < Number(end); number++) {
+  for await (const number of createInterface({ input: process.stdin })) {
     await queue.add('note', number).then(
       () => console.log(`accepted ${number}`),
       (error) => console.log(`failed ${number}: ${error.message}`),
@@ -50,4 +55,4 @@ async function features() {
   process.exit();
 }
 
-({ work, submit, features })[process.argv[2]](...process.argv.slice(3));
+({ work, submit, features })[process.argv[2]]();

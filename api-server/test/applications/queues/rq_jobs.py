@@ -4,11 +4,20 @@ import os
 import sys
 import time
 
-from redis import RedisError, Sentinel
+import redis
+from redis.backoff import ConstantBackoff
+from redis.retry import Retry as Reconnect
 from rq import Queue, Retry, Worker
 
 nodes = [("127.0.0.1", int(port)) for port in os.environ["PORTS"].split(",")]
-queue = Queue(connection=Sentinel(nodes).master_for("mymaster", db=3))
+connection = redis.Sentinel(nodes, sentinel_kwargs={"socket_timeout": 0.5}).master_for(
+    "mymaster",
+    db=3,
+    socket_timeout=6,
+    retry=Reconnect(ConstantBackoff(0.5), 60),
+    retry_on_error=[redis.ConnectionError, redis.TimeoutError],
+)
+queue = Queue(connection=connection)
 
 
 def note(number):
@@ -16,21 +25,21 @@ def note(number):
 
 
 def fail_once(key):
-    assert queue.connection.incr(key) > 1
+    assert connection.incr(key) > 1
     return "second attempt"
 
 
 def work():
     print("ready", flush=True)
-    Worker([queue], connection=queue.connection).work(logging_level="WARNING")
+    Worker([queue], connection=connection, default_worker_ttl=17).work(logging_level="WARNING")
 
 
-def submit(first, end):
-    for number in range(int(first), int(end)):
+def submit():
+    for number in map(int, sys.stdin):
         try:
-            queue.enqueue("rq_jobs.note", number)
+            queue.enqueue("rq_jobs.note", number, retry=Retry(max=3))
             print(f"accepted {number}", flush=True)
-        except RedisError as error:
+        except redis.RedisError as error:
             print(f"failed {number}: {error}", flush=True)
 
 
@@ -46,4 +55,4 @@ def features():
 
 
 if __name__ == "__main__":
-    {"work": work, "submit": submit, "features": features}[sys.argv[1]](*sys.argv[2:])
+    {"work": work, "submit": submit, "features": features}[sys.argv[1]]()

@@ -3,8 +3,10 @@ require "sidekiq"
 require "sidekiq/api"
 
 $stdout.sync = true
+Redis.silence_deprecations = true
 nodes = ENV.fetch("PORTS").split(",").map { |port| { host: "127.0.0.1", port: port.to_i } }
-redis = { url: "redis://mymaster/4", sentinels: nodes, role: :master }
+redis = { url: "redis://mymaster/4", sentinels: nodes, role: :master,
+          timeout: 6, reconnect_attempts: 60, reconnect_delay: 0.1 }
 Sidekiq.configure_client { |config| config.redis = redis }
 Sidekiq.configure_server do |config|
   config.redis = redis
@@ -35,7 +37,7 @@ if $PROGRAM_NAME == __FILE__
   when "work"
     exec "sidekiq", "--concurrency", "2", "--require", File.expand_path(__FILE__)
   when "submit"
-    (ARGV[1].to_i...ARGV[2].to_i).each do |number|
+    $stdin.each_line(chomp: true) do |number|
       Note.perform_async(number)
       puts "accepted #{number}"
     rescue Redis::BaseError => e

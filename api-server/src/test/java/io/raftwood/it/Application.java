@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,11 @@ final class Application implements AutoCloseable {
 
   boolean running() {
     return process.isAlive();
+  }
+
+  /** Its standard input. */
+  PrintStream input() {
+    return new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
   /** Waits until it has ended with exit code 0. */

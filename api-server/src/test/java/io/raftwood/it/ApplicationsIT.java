@@ -12,14 +12,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -30,8 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Real applications on one cluster of processes: at a follower, on full disks, and while nodes die.
- * It is not the shared cluster, because job libraries need a single data group.
+ * Real applications on one cluster of processes: at a follower, on full disks, and while nodes
+ * restart or die. It is not the shared cluster, because job libraries need a single data group.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,18 +46,29 @@ class ApplicationsIT {
   @TempDir static Path directory;
 
   private static List<Integer> ports;
+  private static List<Integer> sentinels;
   private static ProcessCluster cluster;
 
   @BeforeAll
   static void start() throws IOException {
     Application.assumeInstalled();
-    ports = FreePorts.take(3);
+    List<Integer> free = FreePorts.take(6);
+    ports = free.subList(0, 3);
+    sentinels = free.subList(3, 6);
     ClusterSpec spec =
         ClusterSpec.calm()
             .with("raft.prefer-leader", "false")
+            .with("node.drain-delay", "2s")
             .with("disk.quota", QUOTA_BYTES + "B");
     for (int i = 0; i < ports.size(); i++) {
-      spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
+      spec =
+          spec.withEnvironment(
+              i,
+              Map.of(
+                  "RAFTWOOD_REDIS_PORT",
+                  ports.get(i).toString(),
+                  "RAFTWOOD_REDIS_SENTINEL_PORT",
+                  sentinels.get(i).toString()));
     }
     cluster = ProcessCluster.start(spec, directory);
   }
@@ -101,13 +115,14 @@ class ApplicationsIT {
     }
   }
 
+  /** The Redis port, asked as a Sentinel, names its own node. */
   @ParameterizedTest
   @Order(3)
   @EnumSource
   void aJobLibraryWorksAtAFollower(Library library) throws IOException {
     try (JobQueue queue = new JobQueue(library, followerFirst(), directory)) {
       queue.submit(10);
-      queue.startWorkers(1);
+      queue.startSubscribedWorker();
       queue.awaitAllDone();
       assertThat(queue.runs()).hasSize(10);
       queue.tryFeatures();
@@ -133,7 +148,7 @@ class ApplicationsIT {
         fillDisks(client);
         drainByHand(client);
         for (JobQueue queue : queues) {
-          queue.startWorkers(1);
+          queue.startSubscribedWorker();
           queue.submit(3);
           queue.awaitAllDone();
           assertThat(queue.awaitSubmitted()).isEqualTo(jobs);
@@ -196,17 +211,55 @@ class ApplicationsIT {
         cluster::logs);
   }
 
+  @Test
+  @Order(5)
+  void aRollingRestartLosesNoJobRepeatsNoneAndEndsNoWorker() throws Exception {
+    List<JobQueue> queues = allQueues();
+    try {
+      startLoad(queues, TestSettings.number("job-workers", 1));
+      for (int round = TestSettings.number("rolling-restarts", 1); round > 0; round--) {
+        restartAllNodes(queues);
+      }
+      finishLoad(queues, "rolling restart");
+      try (RespClient client = new RespClient(ports.get(0))) {
+        // A job that is not acknowledged would run again later.
+        awaitAcknowledgements(client);
+      }
+      for (JobQueue queue : queues) {
+        assertThat(queue.repeated()).as("jobs that ran twice: %s", queue).isZero();
+        assertThat(queue.exitedWorkers()).as("workers that exited: %s", queue).isZero();
+      }
+    } finally {
+      queues.forEach(JobQueue::close);
+    }
+  }
+
+  /** Takes the master whenever it has not had its turn, so that clients move as often as can be. */
+  private static void restartAllNodes(List<JobQueue> queues) throws Exception {
+    List<Integer> left = new ArrayList<>(List.of(0, 1, 2));
+    int masters = 0;
+    while (!left.isEmpty()) {
+      int master = master();
+      int node = left.remove(Math.max(0, left.indexOf(master)));
+      masters += node == master ? 1 : 0;
+      cluster.stop(node);
+      cluster.start(node);
+      queues.forEach(JobQueue::awaitNewJobDone);
+    }
+    assertThat(masters).as("restarts of the master").isGreaterThanOrEqualTo(2);
+  }
+
   static Stream<Library> librariesUnderFaults() {
     return Stream.of(TestSettings.text("job-libraries", "CELERY,BULLMQ").split(","))
         .map(Library::valueOf);
   }
 
   @ParameterizedTest
-  @Order(5)
+  @Order(6)
   @MethodSource("librariesUnderFaults")
   void everyAcknowledgedJobIsDoneWhileTheLeaderAndAFollowerDie(Library library) throws Exception {
     int jobs = TestSettings.number("jobs", 400);
-    try (JobQueue queue = new JobQueue(library, followerFirst(), directory)) {
+    try (JobQueue queue = new JobQueue(library, sentinels, directory)) {
       queue.startWorkers(4);
       for (int placesAfterLeader = 0; placesAfterLeader < 2; placesAfterLeader++) {
         int victim = (cluster.awaitLeader(GROUP) + placesAfterLeader) % cluster.size();
@@ -220,13 +273,75 @@ class ApplicationsIT {
       }
       queue.awaitAllDone();
       assertThat(queue.awaitSubmitted()).isGreaterThan(jobs / 2);
-      TestSettings.say(
-          "applications",
-          "%s: %d of %d jobs acknowledged, all done, %d of them more than once; %d workers exited"
-              .formatted(
-                  library, queue.awaitSubmitted(), jobs, queue.repeated(), queue.exitedWorkers()));
+      TestSettings.say("applications", "kills, " + queue.summary());
     }
     cluster.awaitEqualReplicas();
+  }
+
+  @Test
+  @Order(7)
+  @Tag("release")
+  void allJobLibrariesGoOnWhileTheMasterIsFrozen() throws Exception {
+    List<JobQueue> queues = allQueues();
+    try {
+      startLoad(queues, 1);
+      int master = master();
+      cluster.pause(master);
+      try {
+        cluster.awaitLeader(GROUP, master);
+        queues.forEach(JobQueue::awaitNewJobDone);
+      } finally {
+        cluster.resume(master);
+      }
+      finishLoad(queues, "frozen master");
+    } finally {
+      queues.forEach(JobQueue::close);
+    }
+  }
+
+  private static List<JobQueue> allQueues() {
+    return Stream.of(Library.values())
+        .map(library -> new JobQueue(library, sentinels, directory))
+        .toList();
+  }
+
+  private static void startLoad(List<JobQueue> queues, int workers) throws IOException {
+    for (JobQueue queue : queues) {
+      queue.startWorkers(workers);
+    }
+    for (JobQueue queue : queues) {
+      queue.keepSubmitting(TestSettings.number("job-rate", 5));
+    }
+    queues.forEach(JobQueue::awaitNewJobDone);
+  }
+
+  private static void finishLoad(List<JobQueue> queues, String fault) {
+    queues.forEach(JobQueue::stopSubmitting);
+    for (JobQueue queue : queues) {
+      queue.awaitAllDone();
+      TestSettings.say("applications", fault + ", " + queue.summary());
+    }
+  }
+
+  /** The node that all Sentinels name, once they agree. */
+  private static int master() {
+    Set<Integer> named = new HashSet<>();
+    Await.until(
+        "the Sentinels name one master",
+        LIMIT,
+        () -> {
+          named.clear();
+          for (int sentinel : sentinels) {
+            List<String> reply =
+                RespClient.askOnce(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
+                    .lines()
+                    .toList();
+            named.add(Integer.valueOf(reply.get(reply.size() - 1)));
+          }
+          return named.size() == 1;
+        },
+        cluster::logs);
+    return ports.indexOf(named.iterator().next());
   }
 
   private static List<Integer> followerFirst() {

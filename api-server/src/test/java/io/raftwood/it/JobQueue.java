@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,10 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The workers and producers of one job library, and what they say they have done. */
@@ -17,14 +22,21 @@ final class JobQueue implements AutoCloseable {
   /** A producer waits for each reply, so a long run needs several. */
   private static final int JOBS_PER_PRODUCER = 2_500;
 
+  private static final long TICK_MILLIS = 200;
+
+  /** A steady load pauses while the workers are so many ticks behind, as on a slow machine. */
+  private static final int TICKS_BEHIND_MAX = 4;
+
   /** Jobs are numbered through all tests: what one leaves in a queue must not count in the next. */
   private static final AtomicInteger NEXT_JOB = new AtomicInteger();
 
   private final Library library;
   private final List<Integer> ports;
   private final Path directory;
-  private final List<Application> workers = new ArrayList<>();
+  private final List<Application> workers = new CopyOnWriteArrayList<>();
   private final List<Application> producers = new ArrayList<>();
+  private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
+  private String[] work = {"work"};
   private int wanted;
 
   /** Its program in {@code test/applications/queues}. */
@@ -41,14 +53,14 @@ final class JobQueue implements AutoCloseable {
     }
   }
 
-  /** Producers and the first worker try {@code ports} in this order. */
+  /** Producers and the first worker ask the Sentinels at {@code ports} in this order. */
   JobQueue(Library library, List<Integer> ports, Path directory) {
     this.library = library;
     this.ports = List.copyOf(ports);
     this.directory = directory;
   }
 
-  /** Starts workers, each at the next node, and waits until they are ready. */
+  /** Starts workers, each of which asks the next node first, and waits until they are ready. */
   void startWorkers(int count) throws IOException {
     wanted += count;
     for (int i = 0; i < count; i++) {
@@ -57,10 +69,16 @@ final class JobQueue implements AutoCloseable {
     await("workers are ready", () -> workers.stream().noneMatch(w -> w.printed("ready").isEmpty()));
   }
 
+  /** Starts a worker that also listens to other workers and to remote control. */
+  void startSubscribedWorker() throws IOException {
+    work = new String[] {"work", "subscribed"};
+    startWorkers(1);
+  }
+
   private void startWorker() throws IOException {
     List<Integer> order = new ArrayList<>(ports);
     Collections.rotate(order, -workers.size());
-    workers.add(new Application(library.program, order, directory, "work"));
+    workers.add(new Application(library.program, order, directory, work));
   }
 
   /** How many workers have exited. Each is replaced, as by a service manager. */
@@ -78,12 +96,61 @@ final class JobQueue implements AutoCloseable {
   /** Starts to submit jobs. */
   void submit(int jobs) throws IOException {
     for (int left = jobs; left > 0; left -= JOBS_PER_PRODUCER) {
-      int share = Math.min(left, JOBS_PER_PRODUCER);
-      int first = NEXT_JOB.getAndAdd(share);
-      producers.add(
-          new Application(
-              library.program, ports, directory, "submit", "" + first, "" + (first + share)));
+      try (PrintStream input = startProducer().input()) {
+        give(input, Math.min(left, JOBS_PER_PRODUCER));
+      }
     }
+  }
+
+  /** Submits up to so many jobs a second, until {@link #stopSubmitting}. */
+  void keepSubmitting(int rate) throws IOException {
+    int jobs = (int) Math.max(1, rate * TICK_MILLIS / 1000);
+    Application producer = startProducer();
+    AtomicInteger given = new AtomicInteger();
+    Runnable tick =
+        () -> {
+          int behind = given.get() - runs().size() - producer.printed("failed ").size();
+          if (behind < jobs * TICKS_BEHIND_MAX) {
+            give(producer.input(), jobs);
+            given.addAndGet(jobs);
+          }
+        };
+    var unused = ticker.scheduleWithFixedDelay(tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  void stopSubmitting() {
+    ticker.shutdown();
+    await("the load ends", ticker::isTerminated);
+    producers.forEach(producer -> producer.input().close());
+  }
+
+  private Application startProducer() throws IOException {
+    Application producer = new Application(library.program, ports, directory, "submit");
+    producers.add(producer);
+    return producer;
+  }
+
+  private static void give(PrintStream input, int jobs) {
+    for (int i = 0; i < jobs; i++) {
+      input.println(NEXT_JOB.getAndIncrement());
+    }
+  }
+
+  /** Waits until a job that is yet to be submitted is acknowledged and done. */
+  void awaitNewJobDone() {
+    int next = NEXT_JOB.get();
+    await(
+        "a new job is submitted and done",
+        () -> {
+          Set<String> done = new HashSet<>(runs());
+          return accepted().stream()
+              .anyMatch(job -> Integer.parseInt(job) >= next && done.contains(job));
+        });
+  }
+
+  /** The errors that producers got. */
+  List<String> failures() {
+    return producers.stream().flatMap(producer -> producer.printed("failed ").stream()).toList();
   }
 
   /** Waits for the producers; how many of their jobs were acknowledged. */
@@ -137,11 +204,29 @@ final class JobQueue implements AutoCloseable {
           }
           return condition.holds();
         },
-        () -> workers + "\n" + producers);
+        this::toString);
+  }
+
+  /** What has become of the jobs. */
+  String summary() {
+    return "%s: %d jobs acknowledged, %d not done, %d repeated; %d errors; %d workers exited"
+        .formatted(
+            library,
+            accepted().size(),
+            missing().size(),
+            repeated(),
+            failures().size(),
+            exitedWorkers());
+  }
+
+  @Override
+  public String toString() {
+    return summary() + "\n" + workers + "\n" + producers;
   }
 
   @Override
   public void close() {
+    ticker.shutdownNow();
     producers.forEach(Application::close);
     workers.forEach(Application::close);
   }

@@ -19,7 +19,8 @@ package io.raftwood.it;
  *       growth-records}, {@code growth-by} (grow or table), {@code limits}, {@code limits-nodes},
  *       {@code limits-connections}, {@code split-mib}, {@code split-nodes}, {@code
  *       split-free-percents} (of the group, with commas).
- *   <li>Applications: {@code jobs}, {@code job-libraries}, the large {@code redis-clients}.
+ *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
+ *       {@code rolling-restarts}, the large {@code redis-clients}.
  * </ul>
  */
 final class TestSettings {
