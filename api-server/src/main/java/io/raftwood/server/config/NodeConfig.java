@@ -47,7 +47,7 @@ public record NodeConfig(SettingValues values) {
       SECTION.add(
           "node.drain-delay",
           SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(5)),
-          "0s",
+          "0ms",
           "How long a node that shuts down keeps serving after /readyz has begun to fail, so that"
               + " proxies and Services can drop it. Its supervisor must allow for that.");
 
