@@ -34,11 +34,14 @@ class ClientFailoverIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int NODES = 3;
 
-  /** The election timeout is the default. Leadership stays, so that the master mostly leads. */
+  /**
+   * The election timeout is the default. Leadership stays, so that the master mostly leads. The
+   * longer drain delay is for Lettuce.
+   */
   private static final Map<String, String> SETTINGS =
       Map.of(
           "raft.prefer-leader", "false",
-          "node.drain-delay", "5s",
+          "node.drain-delay", WritingClients.LARGE.isEmpty() ? "5s" : "10s",
           "auth.enabled", "true",
           "auth.iterations", "20000");
 
