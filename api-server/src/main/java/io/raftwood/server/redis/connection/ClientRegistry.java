@@ -75,16 +75,14 @@ public final class ClientRegistry {
    */
   public void closeAll(Duration grace) throws InterruptedException {
     Deadline end = Deadline.after(grace);
-    if (sessions().stream().anyMatch(Session::hasBlocked)) {
-      repeat(
-          AFTER_LAST_POP,
-          end,
-          connection -> {
-            if (connection.session().blockedCall().isPresent()) {
-              connection.leave();
-            }
-          });
-    }
+    repeat(
+        AFTER_LAST_POP,
+        end,
+        connection -> {
+          if (connection.session().blockedCall().isPresent()) {
+            connection.leave();
+          }
+        });
     connections.values().forEach(ClientConnection::leave);
     repeat(PAUSE_AWAITED, end, connection -> {});
     for (ClientConnection connection : connections.values()) {

@@ -34,7 +34,7 @@ public final class Session {
   private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private volatile Optional<BlockedCall> blockedCall = Optional.empty();
-  private volatile boolean hasBlocked;
+
   private boolean ended;
 
   /** What the client says about itself. */
@@ -159,12 +159,6 @@ public final class Session {
 
   public void blockedIn(Optional<BlockedCall> call) {
     blockedCall = call;
-    hasBlocked = true;
-  }
-
-  /** Whether the client has ever sent a blocking request, as workers do; from any thread. */
-  public boolean hasBlocked() {
-    return hasBlocked;
   }
 
   /** Whether that request is currently blocked; from any thread. */
