@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,9 @@ final class VariableNames {
               + "|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
   private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.*");
+
+  /** Options of commands, whose variables are no mistyped settings. */
+  private static final Set<String> OPTIONS = Set.of("SENTINEL_PORT");
 
   private final Map<String, String> keys = new LinkedHashMap<>();
 
@@ -82,7 +86,7 @@ final class VariableNames {
   /** A single word such as FILE may be anything; DATA_DIR is node.data-dir. */
   private boolean lacksSection(String variable, String known) {
     String leaf = known.substring(PREFIX.length() + keys.get(known).indexOf('.') + 1);
-    return leaf.contains("_") && variable.equals(PREFIX + leaf);
+    return leaf.contains("_") && variable.equals(PREFIX + leaf) && !OPTIONS.contains(leaf);
   }
 
   private static String letters(String variable) {
