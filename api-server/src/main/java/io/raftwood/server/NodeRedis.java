@@ -19,6 +19,7 @@ import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.KeyedWrites;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.gateway.RedisGateway;
@@ -106,8 +107,11 @@ final class NodeRedis {
         new ReplicatedRedisStore(
             new KeyedWrites(router, keys),
             groups,
-            config.redis()::mayFlush,
-            config.redis().crossGroupWrites(),
+            new StorePolicy(
+                config.redis()::mayFlush,
+                config.redis().crossGroupWrites(),
+                config.redis().workMax(),
+                node.levels::level),
             node.cluster.crossings()::count);
     return new WithBlocking(
         new LeaderRedisStore(routed, node.cluster, node.replicas), Optional.of(blocking));

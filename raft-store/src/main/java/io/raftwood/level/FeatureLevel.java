@@ -27,7 +27,10 @@ public final class FeatureLevel {
   /** Adds the other commands of Redis 7.0, databases, metered work, splits and hash tags. */
   public static final int RELEASE_1_0 = 6;
 
-  /** Adds the Sentinel port and retries of plain Redis writes, and changes some error texts. */
+  /**
+   * Adds the Sentinel port, retries of plain Redis writes, listings in scripts and transactions,
+   * and the {@link LevelLimits#RELEASE_1_1 limits} for backlogs.
+   */
   public static final int RELEASE_1_1 = 7;
 
   /** The highest level that this build knows. */

@@ -3,18 +3,23 @@ package io.raftwood.lua;
 import java.util.function.LongConsumer;
 
 /**
- * Counts the steps and the allocated bytes of one run. Work is counted before it is done, and
- * memory is never given back, so the counts do not depend on a garbage collector.
+ * Counts the steps and the allocated bytes of one run. Work is counted before it is done. Memory is
+ * given back only by a {@link Census}, so the counts do not depend on the JVM's collector.
  */
 public final class Budget {
   public static final long MAX_STEPS = 10_000_000;
   public static final long MAX_BYTES = 64 << 20;
 
-  private static final int STRING_BYTES = 32;
+  static final int STRING_BYTES = 32;
   private static final int RESERVE_STEP_BYTES = 16 << 10;
   private static final int SCANNED_BYTES_PER_STEP = 64;
   private static final int MOVED_VALUES_PER_STEP = 16;
   private static final int FRACTION_STEPS = 16;
+
+  /** The allocations between two censuses, while little or nearly all of the memory is live. */
+  private static final long CENSUS_BYTES = 4 << 20;
+
+  private static final long CENSUS_BYTES_MIN = 256 << 10;
 
   private final long maxSteps;
   private final long maxBytes;
@@ -22,6 +27,8 @@ public final class Budget {
   private long steps;
   private long bytes;
   private long reserved;
+  private long censusAt = Long.MAX_VALUE;
+  private long permanentBytes;
 
   public Budget(long maxSteps, long maxBytes) {
     this.maxSteps = maxSteps;
@@ -43,12 +50,39 @@ public final class Budget {
     return this;
   }
 
+  /** Lets garbage stop counting as memory. It then costs steps. */
+  public Budget collecting() {
+    censusAt = CENSUS_BYTES;
+    return this;
+  }
+
+  boolean isCensusDue() {
+    return bytes > censusAt;
+  }
+
+  /**
+   * Gives back what is beyond {@code liveBytes}, an upper bound on what the run can still reach.
+   */
+  void collect(long liveBytes) {
+    long live = Math.min(bytes, liveBytes + permanentBytes);
+    scan(bytes - live);
+    bytes = live;
+    long half = Math.max(CENSUS_BYTES_MIN, (maxBytes - live) / 2);
+    censusAt = live + Math.min(Math.max(live, CENSUS_BYTES), half);
+  }
+
+  /** Counts memory that a census does not see, and that is therefore never given back. */
+  void allocatePermanent(long count) {
+    allocate(count);
+    permanentBytes += count;
+  }
+
   /** The steps so far; never more than the limit. */
   public long steps() {
     return steps;
   }
 
-  /** The bytes so far; never more than the limit. */
+  /** The bytes so far, less the garbage that was given back; never more than the limit. */
   public long bytes() {
     return bytes;
   }

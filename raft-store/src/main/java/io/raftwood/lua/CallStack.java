@@ -161,6 +161,14 @@ final class CallStack {
         : at.closure.prototype.chunkName().runtimePosition(at.line());
   }
 
+  /** Reports the values, and clears the free slots, which would keep garbage on the heap. */
+  void report(Census census) {
+    Arrays.fill(slots, top, slots.length, null);
+    census.count((long) slots.length * SLOT_BYTES);
+    census.addAll(slots);
+    Frame.report(frame, census);
+  }
+
   /** The function in a slot. For another value, its {@code __call} is inserted before it. */
   private LuaFunction callable(int slot, Variable name) {
     budget.step(1);

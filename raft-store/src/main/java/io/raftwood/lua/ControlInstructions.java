@@ -9,6 +9,9 @@ final class ControlInstructions {
     return stack -> {
       stack.budget.step(steps);
       stack.top = stack.frame.base + locals;
+      if (stack.budget.isCensusDue()) {
+        stack.interpreter.takeCensus();
+      }
     };
   }
 

@@ -22,7 +22,7 @@ public final class Coroutine {
   int nesting;
 
   private Frame yieldFrame;
-  private Object[] yielded;
+  private Object[] yielded = Values.NONE;
 
   /** A coroutine whose body is the first argument. */
   public Coroutine(Arguments arguments) {
@@ -57,6 +57,14 @@ public final class Coroutine {
     yielded = values;
     yieldFrame = stack.frame;
     stack.frame = null;
+  }
+
+  void report(Census census) {
+    census.count(BYTES);
+    census.add(body);
+    census.addAll(yielded);
+    Frame.report(yieldFrame, census);
+    stack.report(census);
   }
 
   boolean hasYielded() {

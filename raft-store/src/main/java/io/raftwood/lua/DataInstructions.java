@@ -5,8 +5,6 @@ package io.raftwood.lua;
  * slot is counted from the running function's first local.
  */
 final class DataInstructions {
-  private static final int CLOSURE_BYTES = 48;
-  private static final int UPVALUE_BYTES = 32;
 
   static final Instruction NOT = stack -> stack.push(!Values.isTrue(stack.pop()));
 
@@ -108,7 +106,7 @@ final class DataInstructions {
   static Instruction newClosure(Prototype prototype) {
     int[] captures = prototype.captures();
     return stack -> {
-      stack.budget.allocate(CLOSURE_BYTES + (long) UPVALUE_BYTES * captures.length);
+      stack.budget.allocate(Closure.bytes(captures.length));
       Cell[] upvalues = new Cell[captures.length];
       for (int i = 0; i < captures.length; i++) {
         upvalues[i] =

@@ -33,6 +33,13 @@ final class Frame {
     this.wanted = wanted;
   }
 
+  /** Reports the functions of {@code innermost}, which may be null, and of its callers. */
+  static void report(Frame innermost, Census census) {
+    for (Frame frame = innermost; frame != null; frame = frame.caller) {
+      census.add(frame.closure);
+    }
+  }
+
   int line() {
     return closure.prototype.lines()[Math.max(pc - 1, 0)];
   }

@@ -34,6 +34,10 @@ public final class Globals {
     return table(budget);
   }
 
+  void report(Census census) {
+    own.values().forEach(census::add);
+  }
+
   private LuaTable table(Budget budget) {
     if (table == null) {
       table = new LuaTable(budget);

@@ -26,9 +26,14 @@ public final class Interpreter {
   private final Object host;
   private final Operators operators;
 
+  private final CallStack mainStack;
   private CallStack stack;
   private Coroutine running;
   private int nesting;
+
+  /** The calls from Java in progress whose callers may hold values that are on no stack. */
+  private int callbacks;
+
   private Map<Object, Integer> addresses;
   private Map<Class<?>, Object> libraryStates;
 
@@ -54,13 +59,15 @@ public final class Interpreter {
     this.seed = seed;
     this.host = host;
     this.operators = new Operators(this, budget, stringMetatable);
-    this.stack = new CallStack(this);
+    this.mainStack = new CallStack(this);
+    this.stack = mainStack;
   }
 
   /** Runs a chunk, and returns its first result. */
   public Object run(Chunk chunk) {
     try {
-      return callForValue(chunk.instantiate());
+      call(chunk.instantiate(), Values.NONE, 1);
+      return stack.pop();
     } catch (LuaError error) {
       error.locate(stack);
       throw error;
@@ -89,10 +96,41 @@ public final class Interpreter {
 
   /** Calls a value, and returns its first result. */
   public Object callForValue(Object function, Object... arguments) {
-    call(function, arguments, 1);
-    return stack.pop();
+    callbacks++;
+    try {
+      call(function, arguments, 1);
+      return stack.pop();
+    } finally {
+      callbacks--;
+    }
   }
 
+  /** Like {@link #protectedCall}, for a host function that holds values beside its arguments. */
+  public Outcome protectedCallback(Object function, Object... arguments) {
+    callbacks++;
+    try {
+      return protectedCall(function, arguments);
+    } finally {
+      callbacks--;
+    }
+  }
+
+  /** Gives back the garbage, between two statements. During a callback it keeps counting. */
+  void takeCensus() {
+    if (callbacks > 0) {
+      return;
+    }
+    Census census = new Census();
+    // Each coroutine that has been resumed is on the stack of its resumer.
+    mainStack.report(census);
+    globals.report(census);
+    if (addresses != null) {
+      addresses.keySet().forEach(census::add);
+    }
+    census.finish(budget);
+  }
+
+  /** Calls a value, and catches its error. */
   public Outcome protectedCall(Object function, Object... arguments) {
     Frame frame = stack.frame;
     int top = stack.top;
@@ -110,7 +148,7 @@ public final class Interpreter {
   /** Compiles a source into a function. */
   public Outcome load(String source, String name) {
     budget.step(COMPILE_STEPS + 4L * source.length());
-    budget.allocate(
+    budget.allocatePermanent(
         COMPILED_BYTES + name.length() + (long) COMPILED_BYTES_PER_SOURCE_BYTE * source.length());
     try {
       Chunk chunk = Chunk.compile(source, name, nesting * SYNTAX_LEVELS_PER_NESTING);
@@ -166,7 +204,7 @@ public final class Interpreter {
       addresses = new IdentityHashMap<>();
     }
     if (!addresses.containsKey(value)) {
-      budget.allocate(ADDRESS_BYTES);
+      budget.allocatePermanent(ADDRESS_BYTES);
       addresses.put(value, addresses.size() + 1);
     }
     return addresses.get(value);

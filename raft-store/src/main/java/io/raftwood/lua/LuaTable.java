@@ -139,6 +139,23 @@ public final class LuaTable {
     return new Entry(found, valueAt(position));
   }
 
+  /** A frozen table is shared by all runs, or holds only such tables and the globals. */
+  void report(Census census) {
+    if (budget == null) {
+      return;
+    }
+    census.count(
+        TABLE_BYTES
+            + (long) array.length * ARRAY_SLOT_BYTES
+            + (long) hash.capacity() * HASH_SLOT_BYTES);
+    census.add(metatable);
+    census.addAll(array);
+    for (int i = 0; i < hash.size(); i++) {
+      census.add(hash.key(i));
+      census.add(hash.value(i));
+    }
+  }
+
   void checkWritable() {
     if (budget == null) {
       throw LuaError.here("Attempt to modify a readonly table");

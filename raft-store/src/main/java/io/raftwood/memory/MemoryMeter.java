@@ -128,7 +128,10 @@ public final class MemoryMeter {
     return meter == null || meter.hasSlot();
   }
 
-  /** The heap size of an array: from half a region on, G1 allocates whole regions. */
+  /**
+   * The heap size of an array: from half a region on, G1 allocates whole regions. The memory limit
+   * of transactions counts by this function, so it is part of the format.
+   */
   public static long footprint(long bytes) {
     long whole = bytes + ARRAY_HEADER_BYTES;
     return whole < REGION_BYTES / 2

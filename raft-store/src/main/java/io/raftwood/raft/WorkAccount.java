@@ -1,6 +1,7 @@
 package io.raftwood.raft;
 
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
 
 /**
  * The work budget of one command, query or transaction, in bytes read; a row and a step of a
@@ -22,10 +23,7 @@ public final class WorkAccount {
   /** The limit of a query on an I/O thread; one that needs more is run again elsewhere. */
   public static final long SHORT_QUERY_MAX = 4L << 20;
 
-  /** The limit of a large transaction that writes. */
-  public static final long TRANSACTION_MAX = 384L << 20;
-
-  /** The limit of a read-only transaction. */
+  /** The limit of a read-only transaction, unless that of one that writes is higher. */
   public static final long READ_TRANSACTION_MAX = 1L << 30;
 
   /** The cost of finding a row whose key has up to this many bytes. */
@@ -34,32 +32,53 @@ public final class WorkAccount {
   private static final int REMOVED_ROW_BYTES = 128;
   private static final int STEP_BYTES = 4;
 
+  /** The cost of reading a row that the transaction has in memory. */
+  private static final int CACHED_ROW_BYTES = 32;
+
+  private static final int WRITTEN_ROW_BYTES = 64;
+  private static final int COPIED_BYTES_PER_WORK = 8;
+
   private final long limit;
   private final boolean legacy;
+  private final TransactionMemory memory;
   private long spent;
 
   /** Thrown when the work exceeds its limit. The account's owner undoes the changes. */
   public static final class ExceededException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ExceededException() {
+    private final boolean ofMemory;
+
+    ExceededException(boolean ofMemory) {
       // Without a stack trace: it becomes a reply.
-      super("too much work", null, false, false);
+      super(ofMemory ? "too much memory" : "too much work", null, false, false);
+      this.ofMemory = ofMemory;
+    }
+
+    /** Whether it is the limit of the {@link TransactionMemory}. */
+    public boolean isOfMemory() {
+      return ofMemory;
     }
   }
 
-  private WorkAccount(long limit, boolean legacy) {
+  private WorkAccount(long limit, long memoryLimit, boolean legacy) {
+    this.memory = new TransactionMemory(memoryLimit);
     this.limit = limit;
     this.legacy = legacy;
   }
 
   public static WorkAccount of(long limit) {
-    return new WorkAccount(limit, false);
+    return of(limit, Long.MAX_VALUE);
+  }
+
+  /** An account that also limits the memory. */
+  public static WorkAccount of(long limit, long memoryLimit) {
+    return new WorkAccount(limit, memoryLimit, false);
   }
 
   /** An account for a write below {@link #LEVEL}: keys and patterns are free. */
   public static WorkAccount legacy(long limit) {
-    return new WorkAccount(limit, true);
+    return new WorkAccount(limit, Long.MAX_VALUE, true);
   }
 
   /**
@@ -75,14 +94,42 @@ public final class WorkAccount {
     charge((legacy ? ROW_BYTES : Math.max(ROW_BYTES, keyBytes)) + (long) valueBytes);
   }
 
+  /** Charges a row that the transaction has read or written before, beside copying it. */
+  public void cachedRow() {
+    charge(CACHED_ROW_BYTES);
+  }
+
+  /** Charges a row that is put or deleted, beside copying it. */
+  public void writtenRow() {
+    charge(WRITTEN_ROW_BYTES);
+  }
+
+  /** Charges a copy within memory. */
+  public void copied(long bytes) {
+    charge(bytes / COPIED_BYTES_PER_WORK);
+  }
+
   /** Charges rows that a scan has stepped over because the same transaction removed them. */
   public void removedRows(long rows) {
     charge(rows * REMOVED_ROW_BYTES);
   }
 
+  /** Charges steps of a script. */
+  public void scriptSteps(long steps, LevelLimits limits) {
+    charge(legacy ? 0 : steps * limits.scriptStepWork());
+  }
+
   /** Charges steps of a pattern. */
   public void steps(long steps) {
     charge(legacy ? 0 : steps * STEP_BYTES);
+  }
+
+  public TransactionMemory memory() {
+    return memory;
+  }
+
+  public long limit() {
+    return limit;
   }
 
   /** What was charged so far; the last charge may have passed the limit. */
@@ -93,7 +140,7 @@ public final class WorkAccount {
   private void charge(long bytes) {
     spent += bytes;
     if (spent > limit) {
-      throw new ExceededException();
+      throw new ExceededException(false);
     }
   }
 }

@@ -26,6 +26,12 @@ public enum CommandFlag {
    * disks are full it is tried in {@link Invocation.Mode#REMOVE_ONLY}.
    */
   SCRIPT,
+  /**
+   * The command concerns all keys of a database. In a script or transaction it needs a group that
+   * has all slots.
+   */
+  ALL_KEYS,
+
   /** The command is sent to every data group. */
   ALL_GROUPS,
   /**

@@ -16,9 +16,16 @@ import java.util.List;
  * @param slots the slots of the executing group, for a replica that does not know them
  * @param seed for all random choices of the command
  * @param route routes a command without keys; used for statistics, never for the outcome
+ * @param flushable a bit for each database that the receiving node allows to be flushed
  */
 public record Invocation(
-    List<Bytes> arguments, int database, SlotRange slots, long seed, Mode mode, Route route) {
+    List<Bytes> arguments,
+    int database,
+    SlotRange slots,
+    long seed,
+    Mode mode,
+    Route route,
+    int flushable) {
   /** The slots of a transaction's first key, under both rules. */
   public record Route(int byName, int byTag) implements RoutingKey {
     /** The route of a request without keys. */
@@ -61,19 +68,28 @@ public record Invocation(
 
   /** An invocation outside a transaction. */
   public Invocation(List<Bytes> arguments, int database, SlotRange slots, long seed, Mode mode) {
-    this(arguments, database, slots, seed, mode, Route.FIRST_SLOT);
+    this(arguments, database, slots, seed, mode, Route.FIRST_SLOT, 0);
   }
 
   Invocation in(int other) {
-    return new Invocation(arguments, other, slots, seed, mode, route);
+    return new Invocation(arguments, other, slots, seed, mode, route, flushable);
   }
 
   public Invocation inMode(Mode other) {
-    return new Invocation(arguments, database, slots, seed, other, route);
+    return new Invocation(arguments, database, slots, seed, other, route, flushable);
   }
 
   /** A copy to send to the group that owns the slots {@code owned}. */
   public Invocation routed(SlotRange owned, long drawnSeed, Route by) {
-    return new Invocation(arguments, database, owned, drawnSeed, mode, by);
+    return new Invocation(arguments, database, owned, drawnSeed, mode, by, flushable);
+  }
+
+  /** A copy that may flush {@code databases}. Only the builds of feature level 7 can decode it. */
+  public Invocation flushing(int databases) {
+    return new Invocation(arguments, database, slots, seed, mode, route, databases);
+  }
+
+  public boolean mayFlush(int other) {
+    return (flushable & 1 << other) != 0;
   }
 }

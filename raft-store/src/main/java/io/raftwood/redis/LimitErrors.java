@@ -13,26 +13,22 @@ public final class LimitErrors {
   /** By identity: an error that a script builds keeps its text, even if that is one of these. */
   private static final Map<RedisReply, Error> FORMER = new IdentityHashMap<>();
 
+  /** Below feature level 7 only. */
   public static final Error ELEMENTS_READ =
-      error(
-          "ERR",
-          "the command reads more than 1000000 elements, nothing was changed: use a"
-              + " smaller range, or fewer keys",
-          "this looks at more than 1000000 elements, which is too long for others to wait");
+      Error.of("this looks at more than 1000000 elements, which is too long for others to wait");
 
   public static final Error OBJECT_REPLY =
       error(
           "ERR",
-          "the result exceeds 32 MiB, with 100 bytes for each element: use a smaller range,"
-              + " or HSCAN, SSCAN or ZSCAN",
+          "the result exceeds 1000000 elements or 40 MiB: use a smaller range, or HSCAN, SSCAN or"
+              + " ZSCAN",
           "too many or too long elements for one call: HSCAN, SSCAN and ZSCAN show some at"
               + " a time");
 
   public static final Error LIST_REPLY =
       error(
           "ERR",
-          "the reply exceeds 32 MiB, with 100 bytes for each element: read the list in"
-              + " smaller ranges",
+          "the reply exceeds 1000000 elements or 40 MiB: read the list in smaller ranges",
           "too many or too long elements for one call: ask for fewer at a time");
 
   public static final Error STREAM_REPLY =
@@ -51,61 +47,51 @@ public final class LimitErrors {
   public static final Error MEMBERS_STORED =
       error(
           "ERR",
-          "the result exceeds 100000 members, nothing was changed: read the sets with"
-              + " SSCAN, and store the result in parts",
+          tooMany("stores", "read the sets with SSCAN, and store the result in parts"),
           "the result has more than 100000 members, nothing was changed");
 
   public static final Error MEMBERS_CHANGED =
       error(
           "ERR",
-          "the command changes more than 100000 members, nothing was changed: use a"
-              + " smaller range or count",
+          tooMany("changes", "use a smaller range or count"),
           "this is about more than 100000 members, nothing was changed: take a smaller range");
 
   public static final Error ELEMENTS_COPIED =
       error(
           "ERR",
-          "the key has more than 100000 elements to copy, nothing was changed: copy its"
-              + " elements in parts",
+          tooMany("copies", "copy the elements in parts"),
           "the object has more than 100000 elements: it cannot be copied at once");
 
   public static final Error ELEMENTS_POPPED =
       error(
           "ERR",
-          "the command pops more than 100000 elements or 32 MiB, nothing was changed: use"
-              + " a smaller count",
+          tooMany("pops", "use a smaller count"),
           "this takes more than 100000 elements or 32 MiB, nothing was changed: take fewer"
               + " elements");
 
   public static final Error ELEMENTS_MOVED =
       error(
           "ERR",
-          "the command moves more than 100000 elements or 32 MiB, nothing was changed:"
-              + " edit the list nearer to an end, or shorten it",
+          tooMany("moves", "edit the list nearer to an end, or shorten it"),
           "this moves more than 100000 elements or 32 MiB, nothing was changed: the place"
               + " is too far from both ends of the list");
 
+  /** Below feature level 7 only. */
   public static final Error LIST_SEARCH =
-      error(
-          "ERR",
-          "only the first 100000 elements of a list of more than 1000000 are searched,"
-              + " nothing was changed: search from the other end, or shorten the list",
+      Error.of(
           "a list of more than 1000000 elements is only searched within 100000 of the end"
               + " where the search begins, which was not enough; nothing was changed");
 
   public static final Error LIST_TRIM =
       error(
           "ERR",
-          "LTRIM removes more than 100000 elements and keeps more than 100000 or 32 MiB,"
-              + " nothing was changed: trim in several steps",
+          tooMany("both removes and keeps", "trim in several steps"),
           "this removes more than 100000 elements and keeps more than as many or 32 MiB,"
               + " nothing was changed: trim in several steps");
 
+  /** Below feature level 7 only. */
   public static final Error STREAM_TRIM =
-      error(
-          "ERR",
-          "the trim reads more than 1000000 entries, nothing was changed: trim in several"
-              + " steps",
+      Error.of(
           "this trim would count more than 1000000 entries, nothing was changed: trim in"
               + " several steps");
 
@@ -120,8 +106,8 @@ public final class LimitErrors {
   public static final Error SCRIPT_SIZE =
       error(
           "ERR",
-          "the script exceeded a size limit (if it writes: 384 MiB of work, 32 MiB of"
-              + " arguments, a reply of 8 MiB), nothing was changed: do less in each call",
+          "the script exceeded a size limit (if it writes: a reply of 8 MiB, 12 MiB of messages),"
+              + " nothing was changed: do less in each call",
           "the script reads, writes or returns too much at once, nothing was changed");
 
   public static final Error OTHER_GROUP =
@@ -131,7 +117,20 @@ public final class LimitErrors {
               + " give the keys a common hash tag",
           "a key belongs to another data group than the others, nothing was changed");
 
+  public static final Error SCRIPT_STEPS =
+      error(
+          "ERR",
+          "the script exceeded its limit of steps, nothing was changed: look for an endless loop,"
+              + " or raise redis.work-max",
+          "the script exceeded its limit of 10000000 steps, nothing was changed");
+
   private LimitErrors() {}
+
+  static String tooMany(String verb, String advice) {
+    return ("the command %s too many elements (500000 at most, fewer if they are long), nothing"
+            + " was changed: %s")
+        .formatted(verb, advice);
+  }
 
   private static Error error(String code, String message, String formerMessage) {
     Error error = new Error(code, message);

@@ -38,13 +38,44 @@ public final class RedisErrors {
   public static final Error NO_SCRIPT =
       new Error("NOSCRIPT", "No matching script. Please use EVAL.");
 
-  /** A script has run out of steps. */
-  public static final Error SCRIPT_STEPS =
-      Error.of("the script exceeded its limit of 10000000 steps, nothing was changed");
+  /** Commands on all keys of a database are atomic only within a group. */
+  public static final Error SEVERAL_GROUPS =
+      new Error(
+          "CROSSSLOT",
+          "a script or transaction cannot list, count or flush the keys of several data groups,"
+              + " nothing was changed: send that command by itself");
+
+  /** The elements that a command writes would not fit the memory of a transaction. */
+  public static final Error ELEMENTS_WRITTEN =
+      Error.of(LimitErrors.tooMany("writes", "work in parts"));
+
+  /** The limit of {@code KEYS} in a script or transaction. */
+  public static final Error KEYS_REPLY =
+      Error.of("the matching keys exceed 1000000 or 40 MiB: use SCAN");
+
+  /** A script has used up the work limit of its transaction. */
+  public static final Error SCRIPT_WORK =
+      Error.of(
+          "the script exceeded the work limit, nothing was changed: do less in each call, or raise"
+              + " redis.work-max");
+
+  /** A script has used up the memory of its transaction. */
+  public static final Error SCRIPT_ROWS =
+      Error.of(
+          "the script exceeded the memory limit of 240 MiB, about a million changed rows, nothing"
+              + " was changed: do less in each call");
 
   /** A script has allocated all that it may. */
   public static final Error SCRIPT_MEMORY =
       Error.of("the script exceeded its limit of 64 MiB of memory, nothing was changed");
 
   private RedisErrors() {}
+
+  /** The error for a flush that is not allowed, and begins with {@code database}. */
+  public static Error flushRefusal(int database) {
+    return Error.of(
+        database == 0
+            ? "this would also delete the keys of HTTP clients: set redis.allow-flush to allow it"
+            : "flushing a database is not allowed here: redis.allow-flush is false");
+  }
 }

@@ -31,9 +31,6 @@ public final class RedisLimits {
   /** The memory overhead per element of a reply. */
   public static final int REPLY_OVERHEAD = 100;
 
-  /** Most elements of objects that one call examines; other calls wait meanwhile. */
-  public static final int LOOKS_MAX = 1_000_000;
-
   /** How deep the arrays of a script's reply may be nested. */
   public static final int REPLY_DEPTH_MAX = 100;
 

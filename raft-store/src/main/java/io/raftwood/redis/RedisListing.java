@@ -1,9 +1,15 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** A command on the keys of the whole cluster. Never logged or sent as a message itself. */
+/**
+ * A command on the keys of the whole cluster. Never logged or sent as a message itself: in a script
+ * or transaction, its arguments are.
+ */
 public sealed interface RedisListing extends RedisCommand {
   @Override
   default boolean writes() {
@@ -29,6 +35,11 @@ public sealed interface RedisListing extends RedisCommand {
     public Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type) {
       this(from, pattern, count, type, true);
     }
+
+    /** The count, within a bound. More names are looked at only if one slot has them. */
+    public long wanted() {
+      return Math.min(count, 10_000);
+    }
   }
 
   /** How many keys there are, those that have just expired included: {@code DBSIZE}. */
@@ -49,6 +60,13 @@ public sealed interface RedisListing extends RedisCommand {
    * @param allDatabases {@code FLUSHALL} rather than {@code FLUSHDB}
    */
   record Clear(boolean allDatabases) implements RedisListing {
+    /** The databases to clear, if a client has {@code selected} one. */
+    public List<Integer> databases(int selected) {
+      return allDatabases
+          ? IntStream.range(0, KvLimits.DATABASES).boxed().toList()
+          : List.of(selected);
+    }
+
     @Override
     public boolean writes() {
       return true;

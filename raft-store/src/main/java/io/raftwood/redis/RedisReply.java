@@ -68,7 +68,7 @@ public sealed interface RedisReply {
   /** An array of replies. */
   record Array(List<RedisReply> replies) implements RedisReply {
     public Array {
-      replies = List.copyOf(replies);
+      replies = EncodedReplies.copyOf(replies);
     }
 
     @Override
@@ -96,7 +96,7 @@ public sealed interface RedisReply {
    */
   record Shaped(Shape shape, List<RedisReply> replies) implements RedisReply {
     public Shaped {
-      replies = List.copyOf(replies);
+      replies = EncodedReplies.copyOf(replies);
     }
 
     @Override

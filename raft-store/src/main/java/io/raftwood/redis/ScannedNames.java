@@ -1,10 +1,7 @@
-package io.raftwood.redis.store;
+package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Slot;
-import io.raftwood.redis.RedisLimits;
-import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.ScanPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -13,7 +10,7 @@ import java.util.function.LongConsumer;
  * The names of one step of {@code SCAN}: all between two positions. If they are too many, the end
  * moves towards the beginning. For one command.
  */
-final class ScannedNames {
+public final class ScannedNames {
   /** The memory limit of the names of one step. */
   private static final int BYTES_MAX = 8 << 20;
 
@@ -25,17 +22,17 @@ final class ScannedNames {
   private long reserved;
 
   /** Collects names starting at {@code from}, and reports their size to {@code memory}. */
-  ScannedNames(ScanPosition from, LongConsumer memory) {
+  public ScannedNames(ScanPosition from, LongConsumer memory) {
     this.from = from;
     this.memory = memory;
   }
 
-  ScanPosition end() {
+  public ScanPosition end() {
     return end;
   }
 
   /** Takes {@code name} of {@code slot}, unless it belongs to another step. */
-  void add(Bytes name, int slot) {
+  public void add(Bytes name, int slot) {
     if (from.isBehind(name, slot) || !end.isBehind(name, slot)) {
       return;
     }
@@ -53,7 +50,7 @@ final class ScannedNames {
   /**
    * Leaves the names from {@code position} on to the next step, if this one still makes progress.
    */
-  void endAt(ScanPosition position) {
+  public void endAt(ScanPosition position) {
     if (position.compareTo(end) < 0 && position.compareTo(from) > 0) {
       end = position;
       names.removeIf(name -> !end.isBehind(name, Slot.of(name)));
@@ -66,7 +63,7 @@ final class ScannedNames {
   }
 
   /** The next cursor and the names. */
-  RedisReply reply() {
+  public RedisReply reply() {
     return new RedisReply.Array(
         List.of(
             new RedisReply.Bulk(Bytes.utf8(Long.toString(end.cursor()))),

@@ -3,6 +3,7 @@ package io.raftwood.storage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,12 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** Bounds all cached rows together: one command may read a hundred thousand rows. */
   private static final long ALL_KEPT_BYTES_MAX = 16 << 20;
 
+  /** Bounds the larger rows that are kept by a batch {@link #keepingLargeRows}. */
+  private static final long LARGE_KEPT_BYTES_MAX = 33 << 20;
+
+  /** With more changes in place since the savepoint, a row is copied instead. */
+  private static final int PATCHES_MAX = 64;
+
   /** What a row takes on the heap beside its bytes. */
   private static final int ROW_OVERHEAD = 200;
 
@@ -42,11 +49,15 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** The undo log of rows that were changed both before the savepoint and after it. */
   private final List<Overwritten> overwritten = new ArrayList<>();
 
+  /** The undo log of the changes in place to such rows. */
+  private final List<Patch> patches = new ArrayList<>();
+
+  private final Usage usage = new Usage();
   private long savepoint = 1;
   private int changesAtSavepoint;
 
   private long bytesKept;
-  private long removedPassed;
+  private long largeBytesLeft;
 
   /** Null if cursors pass all removed rows. */
   private Gaps gaps;
@@ -62,6 +73,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     /** The number of the savepoint behind which it was last changed; 0 if it was only read. */
     private long savepoint;
 
+    /** Whether this batch has made the value's array, and so may change it. */
+    private boolean owned;
+
     Row(Bytes key, Optional<Bytes> value) {
       this.key = key;
       this.value = value;
@@ -70,18 +84,64 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   private record Overwritten(Row row, Optional<Bytes> value) {}
 
+  private record Patch(Bytes value, int offset, Bytes part) {
+    void apply() {
+      System.arraycopy(part.unsafeArray(), 0, value.unsafeArray(), offset, part.length());
+    }
+  }
+
+  /**
+   * What a batch has cost so far. Without gaps, that follows from the calls to it and the live rows
+   * of its base, and transactions are charged by it: so the batch's constants are part of the
+   * format.
+   */
+  public static final class Usage {
+    private long removedPassed;
+    private long cacheHits;
+    private long copiedBytes;
+    private long changedBytes;
+    private long undoBytes;
+
+    /** How many rows deleted in the batch its cursors have skipped. */
+    public long removedPassed() {
+      return removedPassed;
+    }
+
+    /** How many lookups did not reach the base. */
+    public long cacheHits() {
+      return cacheHits;
+    }
+
+    /** The bytes of the keys and values that were written. */
+    public long copiedBytes() {
+      return copiedBytes;
+    }
+
+    /** The heap size of the changed rows, and of their values at the savepoint. */
+    public long heapBytes() {
+      return changedBytes + undoBytes;
+    }
+  }
+
   /** An empty batch above {@code base}, which must not change while the batch is in use. */
   public OverlayBatch(StorageView base) {
     this.base = base;
   }
 
   /**
-   * An empty batch whose cursors pass a run of removed rows only once. {@link #removedPassed} then
-   * depends on earlier scans, so it must not be charged.
+   * An empty batch whose cursors pass a run of removed rows only once. {@link Usage#removedPassed}
+   * then depends on earlier scans, so it must not be charged.
    */
   public static OverlayBatch withGaps(StorageView base) {
     OverlayBatch batch = new OverlayBatch(base);
     batch.gaps = new Gaps();
+    return batch;
+  }
+
+  /** An empty batch that also reads a large row only once, as far as its cache reaches. */
+  public static OverlayBatch keepingLargeRows(StorageView base) {
+    OverlayBatch batch = new OverlayBatch(base);
+    batch.largeBytesLeft = LARGE_KEPT_BYTES_MAX;
     return batch;
   }
 
@@ -102,24 +162,52 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     change(key, Optional.empty());
   }
 
+  @Override
+  public Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
+    Row row = rows.get(key);
+    boolean saved = row != null && row.savepoint != savepoint;
+    if (row == null || !row.owned || saved && patches.size() == PATCHES_MAX) {
+      Bytes next = StorageBatch.super.overwrite(key, value, offset, part);
+      rows.get(key).owned = true;
+      return next;
+    }
+    Bytes own = row.value.orElseThrow();
+    if (saved) {
+      byte[] old = Arrays.copyOfRange(own.unsafeArray(), offset, offset + part.length());
+      patches.add(new Patch(own, offset, Bytes.wrap(old)));
+      usage.undoBytes += old.length;
+    }
+    new Patch(own, offset, part).apply();
+    usage.copiedBytes += part.length();
+    return own;
+  }
+
   private void change(Bytes key, Optional<Bytes> value) {
     Row row = rows.computeIfAbsent(key, absent -> new Row(absent, value));
     long held = row.savepoint == 0 ? 0 : heapBytes(key, row.value);
-    MemoryMeter.keep(Math.max(0, heapBytes(key, value) - held));
+    long more = heapBytes(key, value) - held;
+    MemoryMeter.keep(Math.max(0, more));
+    usage.changedBytes += more;
+    usage.copiedBytes += key.length() + (long) length(value);
     if (row.savepoint == 0) {
       changes.add(row);
       sorted.ifPresent(byKey -> byKey.put(key, row));
     } else if (row.savepoint != savepoint) {
       overwritten.add(new Overwritten(row, row.value));
+      usage.undoBytes += MemoryMeter.footprint(length(row.value));
     }
     row.savepoint = savepoint;
     row.value = value;
+    row.owned = false;
+  }
+
+  private static int length(Optional<Bytes> value) {
+    return value.isPresent() ? value.get().length() : 0;
   }
 
   /** The heap size of a changed row, including the copy at commit, which cannot wait for memory. */
   private static long heapBytes(Bytes key, Optional<Bytes> value) {
-    return ROW_OVERHEAD
-        + 2 * MemoryMeter.footprint(key.length() + (long) value.map(Bytes::length).orElse(0));
+    return ROW_OVERHEAD + 2 * MemoryMeter.footprint(key.length() + (long) length(value));
   }
 
   @Override
@@ -127,6 +215,8 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     savepoint++;
     changesAtSavepoint = changes.size();
     overwritten.clear();
+    patches.clear();
+    usage.undoBytes = 0;
     return this::rollBack;
   }
 
@@ -146,12 +236,19 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   private void rollBack() {
     for (Overwritten old : overwritten) {
+      usage.changedBytes +=
+          heapBytes(old.row().key, old.value()) - heapBytes(old.row().key, old.row().value);
       old.row().value = old.value();
+      old.row().owned = false;
       mayHaveRow(old.row().key);
+    }
+    while (!patches.isEmpty()) {
+      patches.remove(patches.size() - 1).apply();
     }
     List<Row> later = changes.subList(changesAtSavepoint, changes.size());
     for (Row row : later) {
       rows.remove(row.key);
+      usage.changedBytes -= heapBytes(row.key, row.value);
       mayHaveRow(row.key);
       sorted.ifPresent(byKey -> byKey.remove(row.key));
     }
@@ -163,9 +260,19 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     return changes.size();
   }
 
-  /** How many rows deleted in this batch its cursors have skipped. */
-  public long removedPassed() {
-    return removedPassed;
+  public Usage usage() {
+    return usage;
+  }
+
+  /** Moves the changes to {@code target}, and frees the indexes first. Nothing else may follow. */
+  public void moveTo(StorageBatch target) {
+    rows.clear();
+    sorted = Optional.empty();
+    for (int i = 0; i < changes.size(); i++) {
+      Row row = changes.set(i, null);
+      row.value.ifPresentOrElse(value -> target.put(row.key, value), () -> target.delete(row.key));
+    }
+    changes.clear();
   }
 
   /** In the order in which the keys were first changed. */
@@ -177,17 +284,19 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   @Override
   public Optional<Bytes> get(Bytes key) {
     Row row = rows.get(key);
-    if (row != null) {
-      return row.value;
-    }
-    if (unused.contains(key)) {
-      return Optional.empty();
+    if (row != null || unused.contains(key)) {
+      usage.cacheHits++;
+      return row != null ? row.value : Optional.empty();
     }
     Optional<Bytes> found = base.get(key);
-    int length = found.map(Bytes::length).orElse(0);
-    if (length <= KEPT_BYTES_MAX && bytesKept < ALL_KEPT_BYTES_MAX) {
-      MemoryMeter.keep((long) ROW_OVERHEAD + key.length() + length);
-      bytesKept += (long) ROW_OVERHEAD + key.length() + length;
+    int length = length(found);
+    long bytes = (long) ROW_OVERHEAD + key.length() + length;
+    boolean small = length <= KEPT_BYTES_MAX;
+    long heap = small ? bytes : MemoryMeter.footprint(bytes);
+    if (small ? bytesKept < ALL_KEPT_BYTES_MAX : heap <= largeBytesLeft) {
+      MemoryMeter.keep(heap);
+      bytesKept += small ? heap : 0;
+      largeBytesLeft -= small ? 0 : heap;
       rows.put(key, new Row(key, found));
     }
     return found;
@@ -233,7 +342,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   /** The batch for one {@link GapCursor}. */
   private final class Segments implements GapCursor.Source {
-    private long reported = removedPassed;
+    private long reported = usage.removedPassed;
 
     @Override
     public boolean isOfOneMoment() {
@@ -253,7 +362,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     @Override
     public long tombstonesPassed() {
       long before = reported;
-      reported = removedPassed;
+      reported = usage.removedPassed;
       return reported - before;
     }
 
@@ -324,7 +433,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
       baseConsumed = order == 0;
       key = head.key;
       value = head.value.orElse(Bytes.EMPTY);
-      removedPassed += head.value.isPresent() ? 0 : 1;
+      usage.removedPassed += head.value.isPresent() ? 0 : 1;
       return head.value.isPresent();
     }
 

@@ -109,6 +109,11 @@ sealed class PrefixedView implements StorageView {
     }
 
     @Override
+    public Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
+      return batch.overwrite(whole(key), value, offset, part);
+    }
+
+    @Override
     public void delete(Bytes key) {
       batch.delete(whole(key));
     }

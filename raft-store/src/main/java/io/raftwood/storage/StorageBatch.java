@@ -14,6 +14,21 @@ import io.raftwood.bytes.Bytes;
 public interface StorageBatch extends StorageView {
   void put(Bytes key, Bytes value);
 
+  /**
+   * Replaces bytes within the value of a row. The batch may do that in place, and so change what
+   * {@link #get} has returned for this row.
+   *
+   * @param value the row's present value
+   * @return its new one
+   */
+  default Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
+    byte[] changed = value.toArray();
+    System.arraycopy(part.unsafeArray(), 0, changed, offset, part.length());
+    Bytes next = Bytes.wrap(changed);
+    put(key, next);
+    return next;
+  }
+
   /** Removes {@code key}; nothing happens if it is absent. */
   void delete(Bytes key);
 

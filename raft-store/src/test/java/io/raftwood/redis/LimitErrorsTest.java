@@ -21,23 +21,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A script can store an error's text, so an entry keeps the text of its group's level. */
 class LimitErrorsTest {
   private static final String STORE =
-      "redis.call('set', 'text', redis.pcall('lpop', 'q', 100001).err)";
+      "redis.call('set', 'text', redis.pcall('lpop', 'q', 500001).err)";
 
   private static InMemoryRedis withLongList(int level) {
     InMemoryRedis redis = new InMemoryRedis(level);
     List<String> push = new ArrayList<>(List.of("rpush", "q"));
-    push.addAll(Collections.nCopies(50_001, "v"));
-    redis.call(push.toArray(String[]::new));
-    redis.call(push.toArray(String[]::new));
+    push.addAll(Collections.nCopies(100_000, "v"));
+    for (int i = 0; i < 6; i++) {
+      redis.call(push.toArray(String[]::new));
+    }
     return redis;
   }
 
   @ParameterizedTest
-  @CsvSource({"6, this takes more than", "7, the command pops more than"})
+  @CsvSource({"6, this takes more than", "7, the command pops too many"})
   void clientsAndScriptsGetTheTextOfTheLevel(int level, String start) {
     InMemoryRedis redis = withLongList(level);
 
-    RedisReply.Error direct = (RedisReply.Error) redis.call("lpop", "q", "100001");
+    RedisReply.Error direct = (RedisReply.Error) redis.call("lpop", "q", "500001");
     redis.call("eval", STORE, "0");
 
     assertThat(direct.message()).startsWith(start);
@@ -47,10 +48,10 @@ class LimitErrorsTest {
 
   /** Its result nests the error, and is stored under the retry key. */
   @ParameterizedTest
-  @CsvSource({"6, this takes more than", "7, the command pops more than"})
+  @CsvSource({"6, this takes more than", "7, the command pops too many"})
   void aBlockedClientGetsTheTextOfTheLevel(int level, String start) {
     List<Bytes> pop =
-        Stream.of("blmpop 0 1 q left count 100001".split(" ", 0)).map(Bytes::utf8).toList();
+        Stream.of("blmpop 0 1 q left count 500001".split(" ", 0)).map(Bytes::utf8).toList();
     var take = new InternalCommand.Take(new ReceiptOwner("n2", 7), 1, true, pop);
     Set<CommandFlag> flags = Set.of(CommandFlag.WRITE, CommandFlag.RETURNS_DATA);
     var command = new GenericCommand(InternalCommand.TAKE.with(take, 0), List.of(), flags);

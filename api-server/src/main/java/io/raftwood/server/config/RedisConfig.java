@@ -1,5 +1,8 @@
 package io.raftwood.server.config;
 
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
+import io.raftwood.raft.transaction.Transaction;
 import java.util.Map;
 import java.util.Optional;
 
@@ -111,6 +114,19 @@ public record RedisConfig(SettingValues values) {
           "",
           "Whether FLUSHDB and FLUSHALL may delete keys. If unset, only FLUSHDB of databases 1 to 15"
               + " may: database 0 has the keys written over HTTP, too.");
+
+  public static final Setting<Long> WORK_MAX =
+      SECTION.add(
+          "redis.work-max",
+          SettingTypes.bytes(
+              LevelLimits.of(FeatureLevel.RELEASE_1_0).transactionWork(), Transaction.WORK_MAX),
+          "2GiB",
+          "The work limit of a script or transaction that this node receives. A script may take one"
+              + " step for each 32 bytes of it. All writes of the group wait meanwhile.");
+
+  public long workMax() {
+    return values.get(WORK_MAX);
+  }
 
   public static final Setting<Boolean> REDELIVER =
       SECTION.add(

@@ -5,6 +5,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.raft.machine.QueryContext;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,14 @@ public final class FoundKey {
   /** The value from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes value(int from, int to) {
     return row.value(from, to);
+  }
+
+  /** Like {@link #value(int, int)}, but what lies beyond the end is zeros. */
+  public static byte[] padded(Optional<FoundKey> key, int from, int to) {
+    int length = key.map(FoundKey::length).orElse(0);
+    byte[] part =
+        from < length ? key.get().value(from, Math.min(to, length)).unsafeArray() : new byte[0];
+    return part.length == to - from ? part : Arrays.copyOf(part, to - from);
   }
 
   public int length() {

@@ -8,6 +8,7 @@ import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
 import java.util.Optional;
 
@@ -58,6 +59,25 @@ public final class StoredKey {
     long version = KvLimits.versionAfter(found.map(FoundKey::version).orElse(0L));
     record.write(
         RecordRow.of(version, context.revision(), expiryMillis, value), StoredObject::giveWay);
+  }
+
+  /**
+   * Writes {@code part} at {@code offset} of the value, which is padded with zeros up to there. The
+   * key keeps its expiry. {@link #found} is void afterwards.
+   *
+   * @return the value's length
+   */
+  public int overwrite(int offset, Bytes part) {
+    int length = Math.max(found.map(FoundKey::length).orElse(0), offset + part.length());
+    MemoryMeter.useValue(length);
+    context.budget().take(length);
+    if (found.isPresent()) {
+      record.overwrite(offset, part);
+    } else {
+      RecordRow empty = RecordRow.of(1, 0, 0, Bytes.EMPTY);
+      record.write(empty.with(1, context.revision(), offset, part), StoredObject::giveWay);
+    }
+    return length;
   }
 
   /** Writes the value and reports {@code event}. */

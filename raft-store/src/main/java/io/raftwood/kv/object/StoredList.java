@@ -57,6 +57,23 @@ public record StoredList(StoredObject object) {
     reshape(end == ListEnd.LEFT ? first + count : first, row.size() - count);
   }
 
+  /**
+   * Puts {@code values}, the outermost first, in the place of {@code count} elements at an end.
+   * Rows that are written again are not deleted first.
+   */
+  public void replaceEnd(ListEnd end, long count, List<Bytes> values) {
+    int overwritten = (int) Math.min(count, values.size());
+    int added = values.size() - overwritten;
+    remove(end, count - overwritten);
+    long size = size();
+    for (int i = 0; i < overwritten; i++) {
+      set(end == ListEnd.LEFT ? i : size - 1 - i, values.get(added + i));
+    }
+    for (int i = added - 1; i >= 0; i--) {
+      push(end, List.of(values.get(i)));
+    }
+  }
+
   /** Replaces the element at {@code index}, which must exist. */
   public void set(long index, Bytes value) {
     ObjectRow row = object.row().orElseThrow();
@@ -66,8 +83,7 @@ public record StoredList(StoredObject object) {
   /** Leaves all rows of the list, which exists, to a purge, and gives it {@code values} instead. */
   public void replace(List<Bytes> values) {
     ObjectRow old = object.row().orElseThrow();
-    object.begin(ObjectType.LIST, old.created());
-    object.expireAt(old.expiryMillis());
+    object.empty();
     object.reshape(0, Bytes.EMPTY, old.detail());
     push(ListEnd.RIGHT, values);
   }

@@ -114,6 +114,13 @@ public final class StoredObject {
     begin(type);
   }
 
+  /** Leaves all elements of the object, which exists, to a purge. It keeps its type and expiry. */
+  public void empty() {
+    ObjectRow old = present.orElseThrow();
+    begin(old.type(), old.created());
+    expireAt(old.expiryMillis());
+  }
+
   void begin(ObjectType type, long created) {
     removeRowsOfName();
     present =

@@ -56,6 +56,11 @@ public final class ObjectKeys {
     return KeyRange.of(head(slots.from(), 0).toBytes(), head(slots.to(), 0).toBytes());
   }
 
+  /** The heads in {@code slot} whose names begin with {@code prefix}. */
+  public static KeyRange heads(int slot, Bytes prefix) {
+    return KeyRange.prefix(head(slot, prefix.length()).raw(prefix).toBytes());
+  }
+
   /** The key of the row that schedules an object's elements for purging. */
   public static Bytes dropped(long number) {
     return new ByteWriter(PLACE_AT).u8(Keyspace.OBJECT.tag()).u8(DROPPED).u64(number).toBytes();

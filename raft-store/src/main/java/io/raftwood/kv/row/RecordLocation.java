@@ -48,7 +48,7 @@ public final class RecordLocation {
   }
 
   /** Like {@link #of}, but a large value may be missing. */
-  static RecordRow withoutValue(StorageView view, RecordId id, Bytes row) {
+  public static RecordRow withoutValue(StorageView view, RecordId id, Bytes row) {
     return isPointer(row) && !row.isEmpty() ? RecordRow.ofSummary(row) : of(view, id, row);
   }
 

@@ -7,7 +7,9 @@ import io.raftwood.change.ChangeSink;
 import io.raftwood.change.ChangeTarget;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.machine.QueryClock;
+import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageException;
+import java.util.Arrays;
 
 /**
  * A record as it is stored, format 1, specified in {@code docs/internals/formats}. Fields are read
@@ -81,6 +83,26 @@ public record RecordRow(Bytes encoded, int valueLength) {
             .u64(expiryMillis)
             .raw(value)
             .toBytes());
+  }
+
+  /** A copy with a new header, whose value has {@code part} at {@code offset}; zeros fill a gap. */
+  public RecordRow with(long version, long modRevision, int offset, Bytes part) {
+    int length = VALUE_AT + Math.max(valueLength, offset + part.length());
+    byte[] next = Arrays.copyOf(encoded.unsafeArray(), length);
+    System.arraycopy(header(version, modRevision).unsafeArray(), 0, next, 0, VALUE_AT);
+    System.arraycopy(part.unsafeArray(), 0, next, VALUE_AT + offset, part.length());
+    return new RecordRow(Bytes.wrap(next));
+  }
+
+  /** Like {@link #with}, within the value. It overwrites the row {@code key}, and perhaps this. */
+  RecordRow overwrite(
+      StorageBatch batch, Bytes key, long version, long modRevision, int offset, Bytes part) {
+    Bytes next = batch.overwrite(key, encoded, 0, header(version, modRevision));
+    return new RecordRow(batch.overwrite(key, next, VALUE_AT + offset, part));
+  }
+
+  private Bytes header(long version, long modRevision) {
+    return of(version, modRevision, expiryMillis(), Bytes.EMPTY).encoded;
   }
 
   public long version() {

@@ -9,6 +9,7 @@ import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
@@ -111,6 +112,23 @@ public final class StoredRecord {
     if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
       writeScore(next);
     }
+  }
+
+  /**
+   * Writes {@code part} into the value of the record, which is live. A large value may be changed
+   * in place, so the old {@link #row} is void afterwards.
+   */
+  public void overwrite(int offset, Bytes part) {
+    RecordRow old = row.orElseThrow();
+    long version = KvLimits.versionAfter(old.version());
+    boolean summed = !RecordLocation.pointer(old, context.level()).isEmpty();
+    if (!inPlace || !summed || offset + part.length() > old.valueLength()) {
+      write(old.with(version, context.revision(), offset, part), (unused, name) -> {});
+      return;
+    }
+    RecordRow next = old.overwrite(batch, place, version, context.revision(), offset, part);
+    reportWritten(next);
+    batch.put(rowKey, next.summary());
   }
 
   private void writePointer(RecordRow next) {

@@ -102,7 +102,7 @@ final class BaseLibrary {
     }
     // An error in the handler goes to the handler again.
     for (int i = 0; i < Interpreter.MAX_NESTING && handler instanceof LuaFunction; i++) {
-      outcome = args.interpreter().protectedCall(handler, outcome.values());
+      outcome = args.interpreter().protectedCallback(handler, outcome.values());
       if (outcome.succeeded()) {
         return new Object[] {false, outcome.values().length == 0 ? null : outcome.values()[0]};
       }
@@ -174,7 +174,7 @@ final class BaseLibrary {
     LuaFunction reader = args.function(1);
     TextBuffer source = new TextBuffer(args.budget());
     while (true) {
-      Interpreter.Outcome outcome = args.interpreter().protectedCall(reader);
+      Interpreter.Outcome outcome = args.interpreter().protectedCallback(reader);
       Object piece = outcome.values().length == 0 ? null : outcome.values()[0];
       if (!outcome.succeeded()) {
         return new Object[] {null, piece};

@@ -7,6 +7,7 @@ import io.raftwood.lua.HostFunction;
 import io.raftwood.lua.Interpreter;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Values;
+import java.util.List;
 
 /** The table {@code coroutine}. */
 final class CoroutineLibrary {
@@ -18,7 +19,7 @@ final class CoroutineLibrary {
         .define("resume", args -> resume(args, coroutine(args), 2).withFlag())
         .define("running", args -> args.interpreter().running())
         .define("status", args -> status(coroutine(args)))
-        .define("wrap", CoroutineLibrary::wrap)
+        .define("wrap", Wrapped::new)
         .define("yield", CoroutineLibrary::suspend);
   }
 
@@ -44,15 +45,27 @@ final class CoroutineLibrary {
     return args.interpreter().resume(coroutine, args.from(firstPassed));
   }
 
-  private static HostFunction wrap(Arguments creation) {
-    Coroutine coroutine = new Coroutine(creation);
-    return args -> {
+  /** The function that {@code wrap} returns. */
+  private static final class Wrapped implements HostFunction {
+    private final Coroutine coroutine;
+
+    Wrapped(Arguments creation) {
+      coroutine = new Coroutine(creation);
+    }
+
+    @Override
+    public Object call(Arguments args) {
       Interpreter.Outcome outcome = resume(args, coroutine, 1);
       if (!outcome.succeeded()) {
         throw BaseLibrary.raise(args, outcome.values()[0], 1);
       }
       return outcome.values();
-    };
+    }
+
+    @Override
+    public List<Object> captured() {
+      return List.of(coroutine);
+    }
   }
 
   private static Object suspend(Arguments args) {

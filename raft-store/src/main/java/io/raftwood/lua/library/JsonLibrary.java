@@ -49,7 +49,9 @@ final class JsonLibrary {
   }
 
   private void define(String name, Operation operation) {
-    table.define(name, args -> operation.apply(settings.apply(args), args));
+    // The function must not keep the table, which a script can fill and drop.
+    Function<Arguments, JsonSettings> own = settings;
+    table.define(name, args -> operation.apply(own.apply(args), args));
   }
 
   private static Object encode(JsonSettings settings, Arguments args) {

@@ -8,6 +8,7 @@ import io.raftwood.lua.LuaError;
 import io.raftwood.lua.LuaFunction;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Values;
+import java.util.List;
 
 /** The functions of {@code string} that search. */
 final class PatternFunctions {
@@ -81,23 +82,30 @@ final class PatternFunctions {
     String subject = args.string(1);
     String pattern = args.string(2);
     args.budget().allocate(ITERATOR_BYTES + (long) pattern.length());
-    return new Matches(new PatternMatcher(subject, pattern, args.budget()), subject.length());
+    return new Matches(subject, pattern, args.budget());
   }
 
   /** The iterator of {@code gmatch}. */
   private static final class Matches implements HostFunction {
     private final PatternMatcher matcher;
-    private final int length;
+    private final String subject;
+    private final String pattern;
     private int next;
 
-    Matches(PatternMatcher matcher, int length) {
-      this.matcher = matcher;
-      this.length = length;
+    Matches(String subject, String pattern, Budget budget) {
+      this.matcher = new PatternMatcher(subject, pattern, budget);
+      this.subject = subject;
+      this.pattern = pattern;
+    }
+
+    @Override
+    public List<Object> captured() {
+      return List.of(subject, pattern);
     }
 
     @Override
     public Object call(Arguments args) {
-      for (int start = next; start <= length; start++) {
+      for (int start = next; start <= subject.length(); start++) {
         int end = matcher.matchAt(start, 0);
         if (end != PatternMatcher.NO_MATCH) {
           next = Math.max(end, start + 1);

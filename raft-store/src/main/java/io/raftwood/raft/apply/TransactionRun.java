@@ -2,6 +2,7 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
@@ -37,6 +38,7 @@ final class TransactionRun {
   private final PendingChanges reported;
   private final long clockMillis;
   private final int level;
+  private final LevelLimits limits;
   private final EntryBudget budget;
   private final Ownership ownership;
   private long revision;
@@ -54,7 +56,9 @@ final class TransactionRun {
   TransactionRun(MachineTable machines, ApplyContext start, PendingChanges reported) {
     this.machines = machines;
     this.batch = start.batch();
-    this.changes = new OverlayBatch(batch);
+    this.limits = LevelLimits.of(start.level());
+    this.changes =
+        limits.chargesOnce() ? OverlayBatch.keepingLargeRows(batch) : new OverlayBatch(batch);
     this.seen = changes;
     this.reported = reported;
     this.clockMillis = start.clockMillis();
@@ -84,12 +88,23 @@ final class TransactionRun {
       return new TransactionResult.Crowded();
     }
     WorkAccount account = account(transaction);
-    seen = MeteredBatch.ofTransaction(changes, account);
+    seen = MeteredBatch.ofTransaction(changes, account, level);
+    long left = 0;
+    if (limits.chargesOnce()) {
+      budget.suspend();
+    }
     try {
-      return execute(transaction, firstUnmet(transaction.conditions()), bytesMax);
+      TransactionResult result =
+          execute(transaction, firstUnmet(transaction.conditions()), bytesMax);
+      boolean counts = limits.chargesOnce() && result instanceof TransactionResult.Done;
+      left = counts ? changes.usage().heapBytes() : 0;
+      return result;
     } catch (WorkAccount.ExceededException e) {
-      return new TransactionResult.TooLong();
+      return limits.chargesOnce()
+          ? new TransactionResult.Exceeded(e.isOfMemory())
+          : new TransactionResult.TooLong();
     } finally {
+      budget.resume(left);
       budget.takeWork(account);
     }
   }
@@ -97,7 +112,7 @@ final class TransactionRun {
   /** Meters only the conditions, which can read large values; result sizes bound the steps. */
   private TransactionResult runSmall(Transaction transaction, int bytesMax) {
     if (level >= WorkAccount.LEVEL) {
-      seen = MeteredBatch.ofTransaction(changes, WorkAccount.of(WorkAccount.COMMAND_MAX));
+      seen = MeteredBatch.ofTransaction(changes, WorkAccount.of(WorkAccount.COMMAND_MAX), level);
     }
     int unmet;
     try {
@@ -110,12 +125,15 @@ final class TransactionRun {
   }
 
   private WorkAccount account(Transaction transaction) {
+    boolean carried = transaction.workMax() > 0 && limits.chargesOnce();
+    long work = carried ? transaction.workMax() : limits.transactionWork();
     if (!transaction.writes()) {
-      return WorkAccount.of(WorkAccount.READ_TRANSACTION_MAX);
+      return WorkAccount.of(
+          Math.max(work, WorkAccount.READ_TRANSACTION_MAX), limits.transactionMemory());
     }
     return level < WorkAccount.LEVEL
-        ? WorkAccount.legacy(WorkAccount.TRANSACTION_MAX)
-        : WorkAccount.of(WorkAccount.TRANSACTION_MAX);
+        ? WorkAccount.legacy(work)
+        : WorkAccount.of(work, limits.transactionMemory());
   }
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {
@@ -142,7 +160,7 @@ final class TransactionRun {
         return refused(most < transaction.resultsBytesMax());
       }
     }
-    changes.forEach(this::keep);
+    changes.moveTo(batch);
     return new TransactionResult.Done(unmet, results);
   }
 
@@ -156,10 +174,6 @@ final class TransactionRun {
   /** Crowded, and so retryable, if other commands used up the budget; else too large. */
   private static TransactionResult refused(boolean forOthers) {
     return forOthers ? new TransactionResult.Crowded() : new TransactionResult.TooLong();
-  }
-
-  private void keep(Bytes key, Optional<Bytes> value) {
-    value.ifPresentOrElse(row -> batch.put(key, row), () -> batch.delete(key));
   }
 
   /** The first condition that does not hold, counted from 1; 0 if all do. */
@@ -177,6 +191,9 @@ final class TransactionRun {
 
   private Bytes execute(Step step) {
     TransactionalMachine machine = machine(step.family());
+    if (seen instanceof MeteredBatch metered) {
+      metered.account().memory().beginStep();
+    }
     if (!step.writes()) {
       return machine.queryWithin(view(), step.payload());
     }

@@ -28,6 +28,7 @@ public final class EntryBudget {
   private static final long WORK_MAX = 512L << 20;
 
   private final Set<Bytes> lookedUp = new HashSet<>();
+  private boolean suspended;
   private long left = BYTES_MAX;
   private long messageBytesLeft = MESSAGE_BYTES_MAX;
   private long workLeft = WORK_MAX;
@@ -36,7 +37,20 @@ public final class EntryBudget {
 
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
-    left -= bytes;
+    left -= suspended ? 0 : bytes;
+  }
+
+  /** Ignores {@link #take} during a transaction that has a memory limit of its own. */
+  public void suspend() {
+    suspended = true;
+  }
+
+  /**
+   * Ends {@link #suspend}, and takes the {@code bytes} that the transaction leaves in the batch.
+   */
+  public void resume(long bytes) {
+    suspended = false;
+    take(bytes);
   }
 
   /** Whether a message of {@code bytes} may be published. If not, nothing is left. */

@@ -1,70 +1,131 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.LevelLimits;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
-import java.util.function.LongSupplier;
+import java.util.Optional;
 
 /**
- * A batch whose reads are charged. Writes are not: a command carries their data, has read it, or
- * charges the {@link EntryBudget}.
+ * A batch whose reads are charged. Writes are charged only in a transaction that {@linkplain
+ * LevelLimits#chargesOnce pays once} for a row; elsewhere a command carries their data, has read
+ * it, or charges the {@link EntryBudget}.
  */
 public final class MeteredBatch extends MeteredView implements StorageBatch {
   private final StorageBatch batch;
+  private final Own own;
 
-  /** The removed rows that were stepped over since it was last asked. */
-  private final LongSupplier removedPassed;
+  /** Whether the reader copies the values that it gets. */
+  private final boolean copies;
 
-  private MeteredBatch(StorageBatch batch, WorkAccount account, LongSupplier removedPassed) {
-    super(batch, account);
-    this.batch = batch;
-    this.removedPassed = removedPassed;
+  /** The usage of a transaction's own changes, and how much of it has been charged. */
+  private static final class Own {
+    static final Own NONE = new Own(new OverlayBatch.Usage(), false);
+
+    private final OverlayBatch.Usage usage;
+    private final boolean chargesOnce;
+    private long removedCharged;
+
+    Own(OverlayBatch.Usage usage, boolean chargesOnce) {
+      this.usage = usage;
+      this.chargesOnce = chargesOnce;
+    }
   }
 
-  /** For one command. Which removed rows {@code batch} holds differs between replicas. */
+  private MeteredBatch(StorageBatch batch, WorkAccount account, Own own, boolean copies) {
+    super(batch, account);
+    this.batch = batch;
+    this.own = own;
+    this.copies = copies;
+  }
+
+  /** For one command. Which rows {@code batch} holds in memory differs between replicas. */
   public static MeteredBatch ofCommand(StorageBatch batch, WorkAccount account) {
-    return new MeteredBatch(batch, account, () -> 0);
+    return new MeteredBatch(batch, account, Own.NONE, true);
   }
 
   /** For a transaction, which also pays for stepping over rows that it has removed itself. */
-  public static MeteredBatch ofTransaction(OverlayBatch own, WorkAccount account) {
-    long[] charged = {0};
+  public static MeteredBatch ofTransaction(OverlayBatch own, WorkAccount account, int level) {
     return new MeteredBatch(
-        own,
-        account,
-        () -> {
-          long before = charged[0];
-          charged[0] = own.removedPassed();
-          return charged[0] - before;
-        });
+        own, account, new Own(own.usage(), LevelLimits.of(level).chargesOnce()), true);
   }
 
   @Override
   public StorageBatch within(Bytes prefix) {
-    return new MeteredBatch(batch.within(prefix), account(), removedPassed);
+    return new MeteredBatch(batch.within(prefix), account(), own, copies);
+  }
+
+  /** This batch for a reader that does not copy whole values, or charges for that itself. */
+  public MeteredBatch inPlace() {
+    return new MeteredBatch(batch, account(), own, false);
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    long hits = own.usage.cacheHits();
+    Optional<Bytes> found = batch.get(key);
+    int length = found.isPresent() ? found.get().length() : 0;
+    if (own.chargesOnce && own.usage.cacheHits() > hits) {
+      long copied = key.length() + (copies ? length : 0L);
+      account().cachedRow();
+      account().copied(copied);
+      MemoryMeter.use(2 * copied);
+    } else {
+      charge(key.length(), length);
+    }
+    return found;
   }
 
   @Override
   void charge(int keyBytes, int valueBytes) {
-    account().removedRows(removedPassed.getAsLong());
+    long removed = own.usage.removedPassed() - own.removedCharged;
+    if (removed > 0) {
+      own.removedCharged += removed;
+      account().removedRows(removed);
+    }
     super.charge(keyBytes, valueBytes);
   }
 
   @Override
   public void put(Bytes key, Bytes value) {
+    long copied = own.usage.copiedBytes();
     batch.put(key, value);
+    chargeWrite(copied);
+  }
+
+  @Override
+  public Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
+    long copied = own.usage.copiedBytes();
+    Bytes next = batch.overwrite(key, value, offset, part);
+    chargeWrite(copied);
+    return next;
   }
 
   @Override
   public void delete(Bytes key) {
+    long copied = own.usage.copiedBytes();
     batch.delete(key);
+    chargeWrite(copied);
+  }
+
+  private void chargeWrite(long copiedBefore) {
+    if (own.chargesOnce) {
+      account().writtenRow();
+      account().copied(own.usage.copiedBytes() - copiedBefore);
+      account().memory().changed(own.usage.heapBytes());
+    }
   }
 
   @Override
   public Runnable savepoint() {
-    return batch.savepoint();
+    Runnable rollBack = batch.savepoint();
+    return () -> {
+      rollBack.run();
+      account().memory().changed(own.usage.heapBytes());
+    };
   }
 
   @Override

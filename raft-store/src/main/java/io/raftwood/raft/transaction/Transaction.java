@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  * @param conditions none of them = {@code then}
  * @param then in execution order
  * @param otherwise in execution order
+ * @param workMax the work limit of a large one; 0 = that of the feature level
  */
 public record Transaction(
-    Size size, List<Condition> conditions, List<Step> then, List<Step> otherwise) {
+    Size size, List<Condition> conditions, List<Step> then, List<Step> otherwise, long workMax) {
   /** The family of transactions; no machine has it. */
   public static final int FAMILY = 254;
 
@@ -33,6 +34,9 @@ public record Transaction(
 
   /** Most conditions and steps of a large transaction, together. */
   public static final int LARGE_PARTS_MAX = 100_000;
+
+  /** The highest work limit: hours of work. */
+  public static final long WORK_MAX = 1L << 40;
 
   /** Most result bytes of a small transaction: they are replicated, and may be stored. */
   public static final int RESULTS_BYTES_MAX = 1 << 20;
@@ -86,16 +90,24 @@ public record Transaction(
     if (parts < 1 || parts > size.partsMax()) {
       throw new IllegalArgumentException(parts + " parts, a transaction has 1.." + size.partsMax());
     }
+    if (workMax < 0 || workMax > (size == Size.LARGE ? WORK_MAX : 0)) {
+      throw new IllegalArgumentException("a work limit of " + workMax);
+    }
   }
 
   /** A small transaction. */
   public Transaction(List<Condition> conditions, List<Step> then, List<Step> otherwise) {
-    this(Size.SMALL, conditions, then, otherwise);
+    this(Size.SMALL, conditions, then, otherwise, 0);
   }
 
   /** A large transaction that does nothing if a condition does not hold. */
   public static Transaction large(List<Condition> conditions, List<Step> steps) {
-    return new Transaction(Size.LARGE, conditions, steps, List.of());
+    return new Transaction(Size.LARGE, conditions, steps, List.of(), 0);
+  }
+
+  /** With a work limit, which only the builds of feature level 7 can decode. */
+  public Transaction withWorkMax(long limit) {
+    return limit == workMax ? this : new Transaction(size, conditions, then, otherwise, limit);
   }
 
   /** Most bytes of all results together. */

@@ -19,19 +19,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The codec of transactions (format 1 if small, 2 if large) and their results (format 1), specified
- * in {@code docs/internals/formats}. Pure functions; thread-safe.
+ * The codec of transactions (format 1 if small, 2 or 3 if large) and their results (format 1),
+ * specified in {@code docs/internals/formats}. Pure functions; thread-safe.
  */
 public final class TransactionCodec {
   /** The format of small transactions, and of all results. */
   public static final int FORMAT = 1;
 
   private static final int LARGE_FORMAT = 2;
+  private static final int WITH_WORK_MAX = 3;
 
   private static final int DONE = 1;
   private static final int REFUSED = 2;
   private static final int TOO_LONG = 3;
   private static final int CROWDED = 4;
+  private static final int EXCEEDED = 5;
 
   /** What a part has beside its bytes, at most. */
   private static final int OVERHEAD_BYTES = 8;
@@ -54,9 +56,12 @@ public final class TransactionCodec {
         bytes += step.payload().length() + OVERHEAD_BYTES;
       }
     }
-    ByteWriter writer =
-        new ByteWriter(Math.toIntExact(bytes))
-            .u8(transaction.size() == Size.LARGE ? LARGE_FORMAT : FORMAT);
+    ByteWriter writer = new ByteWriter(Math.toIntExact(bytes));
+    if (transaction.workMax() > 0) {
+      writer.u8(WITH_WORK_MAX).varint(transaction.workMax());
+    } else {
+      writer.u8(transaction.size() == Size.LARGE ? LARGE_FORMAT : FORMAT);
+    }
     writer.varint(transaction.conditions().size());
     transaction.conditions().forEach(condition -> write(writer, condition));
     write(writer, transaction.then());
@@ -109,14 +114,17 @@ public final class TransactionCodec {
   public static Transaction decode(Bytes payload) {
     try {
       ByteReader reader = new ByteReader(payload);
-      Size size = size(reader.u8());
+      int format = reader.u8();
+      Size size = size(format);
+      long workMax = format == WITH_WORK_MAX ? reader.varint() : 0;
       int most = size.partsMax();
       Transaction transaction =
           new Transaction(
               size,
               list(reader, most, TransactionCodec::readCondition),
               list(reader, most, TransactionCodec::readStep),
-              list(reader, most, TransactionCodec::readStep));
+              list(reader, most, TransactionCodec::readStep),
+              workMax);
       reader.expectEnd();
       return transaction;
     } catch (IllegalArgumentException | MalformedBytesException e) {
@@ -127,7 +135,7 @@ public final class TransactionCodec {
   private static Size size(int format) {
     return switch (format) {
       case FORMAT -> Size.SMALL;
-      case LARGE_FORMAT -> Size.LARGE;
+      case LARGE_FORMAT, WITH_WORK_MAX -> Size.LARGE;
       default -> throw unknown(format);
     };
   }
@@ -196,6 +204,8 @@ public final class TransactionCodec {
       done.results().forEach(writer::sized);
     } else if (result instanceof TransactionResult.Refused refused) {
       writer.u8(REFUSED).varint(refused.unmet()).varint(refused.step()).raw(refused.result());
+    } else if (result instanceof TransactionResult.Exceeded exceeded) {
+      writer.u8(EXCEEDED).u8(exceeded.memory() ? 1 : 0);
     } else {
       writer.u8(result instanceof TransactionResult.TooLong ? TOO_LONG : CROWDED);
     }
@@ -237,6 +247,7 @@ public final class TransactionCodec {
                   reader.count(Transaction.LARGE_PARTS_MAX),
                   reader.rest());
           case TOO_LONG -> new TransactionResult.TooLong();
+          case EXCEEDED -> new TransactionResult.Exceeded(flag(reader));
           case CROWDED -> new TransactionResult.Crowded();
           default -> throw new MalformedBytesException("result " + tag + " is unknown");
         };

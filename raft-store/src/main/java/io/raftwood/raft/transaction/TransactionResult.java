@@ -26,8 +26,14 @@ public sealed interface TransactionResult {
    */
   record Refused(int unmet, int step, Bytes result) implements TransactionResult {}
 
-  /** The transaction exceeded its limit of result size or work; nothing was changed. */
+  /**
+   * The transaction exceeded a size limit; nothing was changed. A small one, and any below feature
+   * level 7, has this result for its work too.
+   */
   record TooLong() implements TransactionResult {}
+
+  /** A large transaction exceeded its limit of memory, or else of work; nothing was changed. */
+  record Exceeded(boolean memory) implements TransactionResult {}
 
   /**
    * Other commands of the log entry have used up its budget. Nothing was changed, and the

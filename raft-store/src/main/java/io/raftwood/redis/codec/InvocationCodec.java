@@ -43,8 +43,11 @@ public final class InvocationCodec {
             .u64(invocation.seed())
             .varint(arguments.size());
     arguments.forEach(writer::sized);
-    if (!invocation.route().equals(Route.FIRST_SLOT)) {
+    if (!invocation.route().equals(Route.FIRST_SLOT) || invocation.flushable() != 0) {
       writer.u16(invocation.route().byName()).u16(invocation.route().byTag());
+    }
+    if (invocation.flushable() != 0) {
+      writer.u16(invocation.flushable());
     }
     return writer.toBytes();
   }
@@ -79,11 +82,13 @@ public final class InvocationCodec {
         arguments.add(reader.sized());
       }
       Route route = Route.FIRST_SLOT;
+      int flushable = 0;
       if (count <= maxArguments && reader.remaining() > 0) {
         route = new Route(reader.u16(), reader.u16());
+        flushable = reader.remaining() > 0 ? reader.u16() : 0;
         reader.expectEnd();
       }
-      return new Invocation(arguments, database, slots, seed, mode, route);
+      return new Invocation(arguments, database, slots, seed, mode, route, flushable);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("an invocation: " + e.getMessage());
     }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.redis.EncodedReplies;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
@@ -29,6 +30,9 @@ public final class RedisReplyCodec {
 
   /** How deep arrays stand within each other, at most. */
   private static final int DEPTH_MAX = RedisLimits.REPLY_DEPTH_MAX;
+
+  /** The elements of a longer array stay encoded. */
+  private static final int DECODED_AT_ONCE_MAX = 16_384;
 
   private static final Shape[] SHAPES = Shape.values();
 
@@ -66,34 +70,45 @@ public final class RedisReplyCodec {
    */
   public static RedisReply decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);
-    RedisReply reply = read(reader, RedisFields.readTag(reader), DEPTH_MAX);
+    RedisReply reply = read(bytes, reader, RedisFields.readTag(reader), DEPTH_MAX);
     reader.expectEnd();
     return reply;
   }
 
-  private static List<RedisReply> readList(ByteReader reader, int depthLeft) {
+  private static List<RedisReply> readList(Bytes bytes, ByteReader reader, int depthLeft) {
     if (depthLeft == 0) {
       throw new MalformedBytesException("arrays within more than " + DEPTH_MAX + " others");
     }
     // Each element has at least one byte.
     int count = reader.count(reader.remaining());
+    if (count > DECODED_AT_ONCE_MAX) {
+      int[] starts = new int[count];
+      for (int i = 0; i < count; i++) {
+        starts[i] = bytes.length() - reader.remaining();
+        read(bytes, reader, reader.u8(), depthLeft - 1);
+      }
+      return new EncodedReplies(
+          starts,
+          start ->
+              read(bytes, new ByteReader(bytes).skip(start + 1), bytes.at(start), depthLeft - 1));
+    }
     List<RedisReply> replies = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      replies.add(read(reader, reader.u8(), depthLeft - 1));
+      replies.add(read(bytes, reader, reader.u8(), depthLeft - 1));
     }
     return replies;
   }
 
-  private static RedisReply.Shaped readShaped(ByteReader reader, int depthLeft) {
+  private static RedisReply.Shaped readShaped(Bytes bytes, ByteReader reader, int depthLeft) {
     Shape shape = RedisFields.readOne(reader, SHAPES);
-    List<RedisReply> replies = readList(reader, depthLeft);
+    List<RedisReply> replies = readList(bytes, reader, depthLeft);
     if (shape != Shape.SET && replies.size() % 2 != 0) {
       throw new MalformedBytesException("a name without a value");
     }
     return new RedisReply.Shaped(shape, replies);
   }
 
-  private static RedisReply read(ByteReader reader, int tag, int depthLeft) {
+  private static RedisReply read(Bytes bytes, ByteReader reader, int tag, int depthLeft) {
     return switch (tag) {
       case NIL -> RedisReply.NIL;
       case NO_ARRAY -> RedisReply.NO_ARRAY;
@@ -101,8 +116,8 @@ public final class RedisReplyCodec {
       case DECIMAL -> new RedisReply.Decimal(RedisFields.readDouble(reader));
       case BULK -> new RedisReply.Bulk(reader.sized());
       case STATUS -> new RedisReply.Status(reader.text());
-      case ARRAY -> new RedisReply.Array(readList(reader, depthLeft));
-      case SHAPED -> readShaped(reader, depthLeft);
+      case ARRAY -> new RedisReply.Array(readList(bytes, reader, depthLeft));
+      case SHAPED -> readShaped(bytes, reader, depthLeft);
       case ERROR -> new RedisReply.Error(reader.text(), reader.text());
       case RESP3 ->
           new RedisReply.Resp3(

@@ -34,6 +34,7 @@ import io.raftwood.redis.machine.string.BitmapCommands;
 import io.raftwood.redis.machine.string.HyperLogLogCommands;
 import io.raftwood.redis.machine.string.LcsCommand;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandParser;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.Comparator;
@@ -53,7 +54,7 @@ import java.util.stream.Stream;
 public final class CommandTable {
   private static final Map<String, CommandSpec> BY_NAME =
       Stream.of(
-              RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
+              RedisSyntax.parsers().stream().map(CommandTable::ofRecord).toList(),
               QueueCommands.ALL,
               ListReads.ALL,
               ListEdits.ALL,
@@ -114,6 +115,10 @@ public final class CommandTable {
 
   private CommandTable() {}
 
+  private static CommandSpec ofRecord(CommandParser parser) {
+    return parser.form().hasKeys() ? CommandSpec.ofRecord(parser) : ListingCommands.of(parser);
+  }
+
   /** The forms of all commands and subcommands, by name. */
   public static List<CommandSignature> forms() {
     return FORMS;
@@ -140,6 +145,11 @@ public final class CommandTable {
                     ? DatabaseCommands.parseCopy(arguments, database)
                     : spec.parse(arguments))
         .map(command -> InDatabase.of(database, command));
+  }
+
+  /** A {@link io.raftwood.redis.RedisListing} with these {@code arguments}, for a transaction. */
+  public static RedisCommand listingWithin(List<Bytes> arguments, int database) {
+    return InDatabase.of(database, find(arguments).orElseThrow().generic(arguments));
   }
 
   /** Whether the table has the command, and the number of {@code arguments} fits its arity. */

@@ -6,7 +6,6 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -52,7 +51,7 @@ final class DividedCommand {
     if (plain instanceof RedisTransaction transaction) {
       return writes
           && transaction.watched().isEmpty()
-          && transaction.calls().stream().noneMatch(call -> call.has(CommandFlag.ALL_GROUPS));
+          && transaction.calls().stream().noneMatch(KeyRoute::needsAllSlots);
     }
     if (plain instanceof RedisWrite.SetMany many) {
       return writes && !many.ifNoneExists();

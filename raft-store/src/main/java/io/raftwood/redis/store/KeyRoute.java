@@ -30,11 +30,16 @@ final class KeyRoute implements RoutingKey {
     this.keys = keys;
     needsAllSlots =
         command instanceof RedisTransaction transaction
-            && transaction.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_GROUPS));
+            && transaction.calls().stream().anyMatch(KeyRoute::needsAllSlots);
     slotEpoch = groups.slotEpoch();
     all = groups.groups();
     rule = groups.rule();
     slots = common(all, rule);
+  }
+
+  /** Whether a transaction with {@code call} needs a group that has all slots. */
+  static boolean needsAllSlots(RedisCommand call) {
+    return call.has(CommandFlag.ALL_GROUPS) || call.has(CommandFlag.ALL_KEYS);
   }
 
   int groupCount() {

@@ -2,7 +2,6 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -17,6 +16,7 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
@@ -35,26 +35,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements RedisStore {
-  private static final RedisReply NOT_CLEARED =
-      RedisReply.Error.of(
-          "this would also delete the keys of HTTP clients: set redis.allow-flush to allow it");
-  private static final RedisReply NO_FLUSH =
-      RedisReply.Error.of("flushing a database is not allowed here: redis.allow-flush is false");
 
   /** How often a write is tried if other commands use up its log entry's budget. */
   private static final int ATTEMPTS = 10;
 
   private final GroupClient client;
   private final KvGroups groups;
-  private final IntPredicate mayClear;
-  private final boolean dividesWrites;
+  private final StorePolicy policy;
+  private final TransactionSteps encoder;
   private final BiConsumer<String, SlotSpan> crossings;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
@@ -65,26 +60,24 @@ public final class ReplicatedRedisStore implements RedisStore {
    * @param mayClear the databases in which {@link RedisListing.Clear} is executed
    */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, IntPredicate mayClear) {
-    this(client, groups, mayClear, false, (name, span) -> {});
+    this(client, groups, StorePolicy.flushing(mayClear), (name, span) -> {});
   }
 
   /**
    * A store for a node's Redis clients.
    *
-   * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
    * @param crossings is told of commands that need their keys in one group
    */
   public ReplicatedRedisStore(
       GroupClient client,
       KvGroups groups,
-      IntPredicate mayClear,
-      boolean dividesWrites,
+      StorePolicy policy,
       BiConsumer<String, SlotSpan> crossings) {
-    this.dividesWrites = dividesWrites;
+    this.policy = policy;
+    this.encoder = new TransactionSteps(policy);
     this.crossings = crossings;
     this.client = client;
     this.groups = groups;
-    this.mayClear = mayClear;
   }
 
   @Override
@@ -124,7 +117,11 @@ public final class ReplicatedRedisStore implements RedisStore {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("hash tags are being turned on or off"));
     }
-    if (!DividedCommand.isDivisible(command, dividesWrites)) {
+    if (command instanceof RedisTransaction calls
+        && calls.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_KEYS))) {
+      return replied(RedisErrors.SEVERAL_GROUPS);
+    }
+    if (!DividedCommand.isDivisible(command, policy.dividesWrites())) {
       return replied(apart(route.groupCount()));
     }
     if (options.bundle().isPresent()) {
@@ -161,7 +158,7 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   @Override
   public void countTogether(String name, RedisCommand command) {
-    if (!DividedCommand.isDivisible(command, dividesWrites)) {
+    if (!DividedCommand.isDivisible(command, policy.dividesWrites())) {
       countKeys(name, command);
     } else if (command instanceof RedisTransaction transaction) {
       transaction.calls().forEach(call -> countKeys(name, call));
@@ -235,7 +232,7 @@ public final class ReplicatedRedisStore implements RedisStore {
         command instanceof RedisTransaction transaction
             ? transaction
             : new RedisTransaction(Map.of(), List.of(command));
-    Transaction steps = TransactionSteps.marked(TransactionSteps.together(calls, slots));
+    Transaction steps = TransactionSteps.marked(encoder.together(calls, slots));
     long cost = steps.then().stream().mapToLong(step -> step.payload().length()).sum();
     if (!allowance.spend(calls.calls(), cost)) {
       return Optional.empty();
@@ -258,12 +255,14 @@ public final class ReplicatedRedisStore implements RedisStore {
   private CompletableFuture<Replicated<RedisReply>> sendAsItIs(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
-      Transaction steps = TransactionSteps.together(transaction, slots);
+      Transaction steps = encoder.together(transaction, slots);
       return attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
     }
-    Step step = TransactionSteps.step(command, slots);
+    Step step = encoder.step(command, slots);
     if (!step.writes()) {
-      return read(key, step.payload(), options);
+      return needsWorkMax(command, options)
+          ? script(key, step, options)
+          : read(key, step.payload(), options);
     }
     // A bundled write is retried by the bundle's owner, which knows the order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
@@ -273,15 +272,21 @@ public final class ReplicatedRedisStore implements RedisStore {
     return attempt(attempts, () -> script(key, step, options));
   }
 
+  /**
+   * Only a transaction carries a work limit, and a read-only script is usually sent without one.
+   */
+  private boolean needsWorkMax(RedisCommand read, RequestOptions options) {
+    return read instanceof GenericCommand generic
+        && generic.has(CommandFlag.SCRIPT)
+        && generic.invocation().mode() != Mode.BRIEF
+        && options.bundle().isEmpty()
+        && policy.carriedWorkMax() > 0;
+  }
+
   /** A script has the limits of a large transaction, and may share its log entry. */
   private CompletableFuture<Replicated<RedisReply>> script(
       RoutingKey key, Step step, RequestOptions options) {
-    Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), List.of(step)));
-    return client
-        .write(key, Transaction.FAMILY, payload, options)
-        .thenApply(
-            done ->
-                reply(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
+    return send(key, encoder.script(step), options, TransactionSteps::scriptReply);
   }
 
   /** Retries {@code write}: other clients' commands in its log entry must not make it fail. */
@@ -307,22 +312,20 @@ public final class ReplicatedRedisStore implements RedisStore {
     int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
     RedisListing plain = listing instanceof RedisListing.Of of ? of.listing() : listing;
     if (plain instanceof RedisListing.Clear clear) {
-      return clear(
-          clear.allDatabases() ? IntStream.range(0, KvLimits.DATABASES) : IntStream.of(selected),
-          options);
+      return clear(clear.databases(selected), options);
     }
     DatabaseClient database = new DatabaseClient(selected, client, groups);
     return new KeyListing(database, database, options.alone(), memory).reply(plain);
   }
 
   private CompletableFuture<Replicated<RedisReply>> clear(
-      IntStream numbers, RequestOptions options) {
-    List<DatabaseClient> databases =
-        numbers.mapToObj(number -> new DatabaseClient(number, client, groups)).toList();
-    if (databases.stream().allMatch(one -> mayClear.test(one.database()))) {
-      return KeyRemoval.run(databases, options.alone());
+      List<Integer> numbers, RequestOptions options) {
+    if (!numbers.stream().allMatch(policy.mayFlush()::test)) {
+      return replied(RedisErrors.flushRefusal(numbers.get(0)));
     }
-    return replied(databases.get(0).database() == 0 ? NOT_CLEARED : NO_FLUSH);
+    return KeyRemoval.run(
+        numbers.stream().map(number -> new DatabaseClient(number, client, groups)).toList(),
+        options.alone());
   }
 
   private static CompletableFuture<Replicated<RedisReply>> withoutMap() {
@@ -358,23 +361,27 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
     // A value may be longer than the result of a command; a transaction is undone if it is.
     Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
-    return client
-        .write(key, Transaction.FAMILY, TransactionCodec.encode(alone), options)
-        .thenApply(
-            done ->
-                reply(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
+    return send(key, alone, options, result -> TransactionSteps.reply(alone, result));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> together(
+      RoutingKey key, Transaction steps, RequestOptions options) {
+    return send(key, steps, options, TransactionSteps::replies);
   }
 
   /** Sends a transaction; a read-only one bypasses the log. */
-  private CompletableFuture<Replicated<RedisReply>> together(
-      RoutingKey key, Transaction steps, RequestOptions options) {
+  private CompletableFuture<Replicated<RedisReply>> send(
+      RoutingKey key,
+      Transaction steps,
+      RequestOptions options,
+      Function<TransactionResult, RedisReply> replies) {
     Bytes payload = TransactionCodec.encode(steps);
     CompletableFuture<Replicated<Bytes>> result =
         steps.writes()
             ? client.write(key, Transaction.FAMILY, payload, options)
             : client.read(key, new Query(Transaction.FAMILY, payload), options);
     return result.thenApply(
-        done -> reply(done, TransactionSteps.replies(TransactionCodec.result(done.value()))));
+        done -> reply(done, replies.apply(TransactionCodec.result(done.value()))));
   }
 
   private static Replicated<RedisReply> reply(Replicated<Bytes> done, RedisReply reply) {

@@ -17,6 +17,7 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
+import io.raftwood.redis.ScannedNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,6 @@ import java.util.function.LongConsumer;
  */
 final class SlotScan {
   private static final String STRING = "string";
-
-  /** More names are looked at only if one slot has them. */
-  private static final int COUNT_MAX = 10_000;
 
   /** The extra keys read beyond the count, to see whether the last slot has ended. */
   private static final int SPARE = 10;
@@ -78,13 +76,9 @@ final class SlotScan {
         .thenApply(done -> new Replicated<>(step.matching.reply(), -1, step.stale));
   }
 
-  private long wanted() {
-    return Math.min(scan.count(), COUNT_MAX);
-  }
-
   private CompletableFuture<Boolean> page() {
     // The first page should suffice; a slot that it did not finish may be large.
-    long size = looked == 0 ? wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
+    long size = looked == 0 ? scan.wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
     ClusterScan.Request page =
         new ClusterScan.Request(
             Bytes.EMPTY,
@@ -110,7 +104,7 @@ final class SlotScan {
   /** Takes the next name by slot; false if the next step begins there. */
   private boolean take(Bytes name) {
     int next = Slot.of(name);
-    if (next != slot && (looked >= wanted() || lookedBytes >= KvLimits.RANGE_BYTES_MAX)) {
+    if (next != slot && (looked >= scan.wanted() || lookedBytes >= KvLimits.RANGE_BYTES_MAX)) {
       matching.endAt(ScanPosition.at(next));
     }
     if (next >= matching.end().slotBehind()) {

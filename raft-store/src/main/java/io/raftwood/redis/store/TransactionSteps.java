@@ -11,6 +11,7 @@ import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.Invocation.Route;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -31,7 +32,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Commands of Redis as transactions of the log, and their results as replies. */
-final class TransactionSteps {
+record TransactionSteps(StorePolicy policy) {
   private static final RedisReply TOO_LONG =
       RedisReply.Error.of(
           ("the reply would have more than %d bytes, nothing was changed: read the old value with"
@@ -45,10 +46,18 @@ final class TransactionSteps {
 
   static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
-          "nothing was done: the transaction exceeds a size limit (if it writes: 384 MiB of"
-              + " work, 32 MiB of values, 8 MiB of replies); split it into several transactions");
+          "nothing was done: the transaction exceeds a size limit (if it writes: 8 MiB of"
+              + " replies, 12 MiB of messages); split it into several transactions");
 
-  private TransactionSteps() {}
+  private static final RedisReply TOO_MUCH_WORK =
+      RedisReply.Error.of(
+          "nothing was done: the transaction exceeds the work limit; split it into several"
+              + " transactions, or raise redis.work-max");
+
+  private static final RedisReply TOO_MUCH_MEMORY =
+      RedisReply.Error.of(
+          "nothing was done: the transaction exceeds the memory limit of 240 MiB, about a million"
+              + " changed rows; split it into several transactions");
 
   /** One command that replies with a value, which may be longer than a plain result. */
   static Transaction alone(Step step, boolean longReply) {
@@ -59,6 +68,9 @@ final class TransactionSteps {
 
   /** The reply to {@link #alone}. */
   static RedisReply reply(Transaction alone, TransactionResult result) {
+    if (result instanceof TransactionResult.Exceeded exceeded) {
+      return exceeded.memory() ? RedisErrors.ELEMENTS_WRITTEN : LimitErrors.WORK;
+    }
     return reply(result, alone.size() == Transaction.Size.LARGE ? TOO_MANY : TOO_LONG);
   }
 
@@ -71,11 +83,19 @@ final class TransactionSteps {
 
   /** The reply to a large transaction whose one step is a script. */
   static RedisReply scriptReply(TransactionResult result) {
+    if (result instanceof TransactionResult.Exceeded exceeded) {
+      return exceeded.memory() ? RedisErrors.SCRIPT_ROWS : RedisErrors.SCRIPT_WORK;
+    }
     return reply(result, LimitErrors.SCRIPT_SIZE);
   }
 
+  /** The large transaction whose one step is a script. */
+  Transaction script(Step step) {
+    return Transaction.large(List.of(), List.of(step)).withWorkMax(policy.carriedWorkMax());
+  }
+
   /** The log transaction of {@code calls}, for the group that owns {@code slots}. */
-  static Transaction together(RedisTransaction calls, SlotRange slots) {
+  Transaction together(RedisTransaction calls, SlotRange slots) {
     Route route =
         calls.calls().stream().anyMatch(TransactionSteps::isScriptWithoutKeys)
             ? RedisTransaction.keys(calls).stream()
@@ -84,12 +104,14 @@ final class TransactionSteps {
                 .orElse(Route.FIRST_SLOT)
             : Route.FIRST_SLOT;
     return Transaction.large(
-        calls.watched().entrySet().stream()
-            .map(watched -> unchanged(watched.getKey(), watched.getValue()))
-            .toList(),
-        calls.calls().stream()
-            .map(call -> step(call, slots, isScriptWithoutKeys(call) ? route : Route.FIRST_SLOT))
-            .toList());
+            calls.watched().entrySet().stream()
+                .map(watched -> unchanged(watched.getKey(), watched.getValue()))
+                .toList(),
+            calls.calls().stream()
+                .map(
+                    call -> step(call, slots, isScriptWithoutKeys(call) ? route : Route.FIRST_SLOT))
+                .toList())
+        .withWorkMax(policy.carriedWorkMax());
   }
 
   private static boolean isScriptWithoutKeys(RedisCommand call) {
@@ -99,17 +121,18 @@ final class TransactionSteps {
   /** Marks the writes of {@code together} as paid for by the {@link WorkerAllowance}. */
   static Transaction marked(Transaction together) {
     return Transaction.large(
-        together.conditions(),
-        together.then().stream()
-            .map(
-                step ->
-                    step.writes()
-                        ? new Step(true, step.family(), AllowanceCodec.mark(step.payload()))
-                        : step)
-            .toList());
+            together.conditions(),
+            together.then().stream()
+                .map(
+                    step ->
+                        step.writes()
+                            ? new Step(true, step.family(), AllowanceCodec.mark(step.payload()))
+                            : step)
+                .toList())
+        .withWorkMax(together.workMax());
   }
 
-  private static Condition unchanged(RedisTransaction.Watched key, long revision) {
+  private Condition unchanged(RedisTransaction.Watched key, long revision) {
     Expectation same =
         new Expectation(
             OptionalLong.of(revision),
@@ -123,22 +146,26 @@ final class TransactionSteps {
   }
 
   /** {@code command} encoded for the group that owns {@code slots}. */
-  static Step step(RedisCommand command, SlotRange slots) {
+  Step step(RedisCommand command, SlotRange slots) {
     return step(command, slots, Route.FIRST_SLOT);
   }
 
-  private static Step step(RedisCommand command, SlotRange slots, Route route) {
+  private Step step(RedisCommand command, SlotRange slots, Route route) {
     return new Step(command.writes(), RedisCommand.FAMILY, payload(command, slots, route));
   }
 
-  private static Bytes payload(RedisCommand command, SlotRange slots, Route route) {
+  private Bytes payload(RedisCommand command, SlotRange slots, Route route) {
     if (command instanceof InDatabase wrapper) {
       return DatabaseCodec.wrap(
           wrapper.database(), RedisCommand.FAMILY, payload(wrapper.command(), slots, route));
     }
     if (command instanceof GenericCommand generic) {
       long seed = ThreadLocalRandom.current().nextLong();
-      return InvocationCodec.encode(generic.invocation().routed(slots, seed, route));
+      Invocation routed = generic.invocation().routed(slots, seed, route);
+      boolean mayFlush =
+          generic.writes()
+              && (generic.has(CommandFlag.SCRIPT) || generic.has(CommandFlag.ALL_KEYS));
+      return InvocationCodec.encode(mayFlush ? routed.flushing(policy.flushable()) : routed);
     }
     return command instanceof RedisWrite write
         ? RedisWriteCodec.encode(write)
@@ -151,6 +178,9 @@ final class TransactionSteps {
       return done.unmet() > 0
           ? RedisReply.NO_ARRAY
           : new RedisReply.Array(done.results().stream().map(RedisReplyCodec::decode).toList());
+    }
+    if (result instanceof TransactionResult.Exceeded exceeded) {
+      return exceeded.memory() ? TOO_MUCH_MEMORY : TOO_MUCH_WORK;
     }
     return result instanceof TransactionResult.TooLong ? TOO_MUCH : RedisErrors.CROWDED;
   }

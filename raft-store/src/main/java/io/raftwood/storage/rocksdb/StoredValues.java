@@ -5,6 +5,7 @@ import io.raftwood.memory.MemoryMeter;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -13,7 +14,7 @@ import org.rocksdb.RocksDBException;
  * Reads values from RocksDB so that a large one has its working memory before it is on the heap.
  */
 final class StoredValues {
-  /** Larger values are read twice, unless the thread's working memory is unbounded. */
+  /** A larger value is read twice, unless its length is known or working memory is unbounded. */
   static final int SMALL_BYTES = 64 << 10;
 
   private static final ThreadLocal<byte[]> BUFFER =
@@ -23,7 +24,29 @@ final class StoredValues {
   private static final Semaphore LOOKUPS =
       new Semaphore(Math.max(4, Runtime.getRuntime().availableProcessors()));
 
+  /**
+   * The last known lengths of large values, each below the hash of its key. Only hints: keys
+   * collide, and values change.
+   */
+  private static final AtomicLongArray LENGTHS = new AtomicLongArray(1024);
+
   private StoredValues() {}
+
+  private static int knownLength(Bytes key) {
+    long entry = LENGTHS.getOpaque(place(key));
+    return (int) (entry >> Integer.SIZE) == key.hashCode() ? (int) entry : 0;
+  }
+
+  private static void noteLength(Bytes key, int length) {
+    boolean large = length > SMALL_BYTES;
+    if (large || knownLength(key) > 0) {
+      LENGTHS.setOpaque(place(key), large ? (long) key.hashCode() << Integer.SIZE | length : 0);
+    }
+  }
+
+  private static int place(Bytes key) {
+    return key.hashCode() & LENGTHS.length() - 1;
+  }
 
   /** Thrown instead of reading a large value. Expected, so it has no stack trace. */
   static final class LargeValueException extends RuntimeException {
@@ -39,7 +62,15 @@ final class StoredValues {
     /** Reads the value once there is memory for it; no lock may be held. */
     Optional<Bytes> read(RocksDB db, ReadOptions options, Bytes key) throws RocksDBException {
       MemoryMeter.useValue(length);
-      return whole(db, options, key);
+      byte[] buffer = new byte[length];
+      int actual = lookUp(db, options, key, buffer);
+      if (actual > length) {
+        MemoryMeter.useValue(actual);
+        return whole(db, options, key);
+      }
+      return actual == RocksDB.NOT_FOUND
+          ? Optional.empty()
+          : Optional.of(Bytes.wrap(buffer).slice(0, actual));
     }
   }
 
@@ -53,14 +84,9 @@ final class StoredValues {
     if (MemoryMeter.isUnbounded()) {
       return whole(db, options, key);
     }
+    int known = knownLength(key);
     byte[] buffer = BUFFER.get();
-    int length;
-    LOOKUPS.acquireUninterruptibly();
-    try {
-      length = db.get(options, key.unsafeArray(), buffer);
-    } finally {
-      LOOKUPS.release();
-    }
+    int length = known > 0 ? known : lookUp(db, options, key, buffer);
     if (length > buffer.length) {
       throw new LargeValueException(length);
     }
@@ -71,6 +97,21 @@ final class StoredValues {
 
   private static Optional<Bytes> whole(RocksDB db, ReadOptions options, Bytes key)
       throws RocksDBException {
-    return Optional.ofNullable(db.get(options, key.unsafeArray())).map(Bytes::wrap);
+    byte[] value = db.get(options, key.unsafeArray());
+    noteLength(key, value == null ? 0 : value.length);
+    return Optional.ofNullable(value).map(Bytes::wrap);
+  }
+
+  /** Fills {@code buffer}, and returns the value's whole length. */
+  private static int lookUp(RocksDB db, ReadOptions options, Bytes key, byte[] buffer)
+      throws RocksDBException {
+    LOOKUPS.acquireUninterruptibly();
+    try {
+      int length = db.get(options, key.unsafeArray(), buffer);
+      noteLength(key, length);
+      return length;
+    } finally {
+      LOOKUPS.release();
+    }
   }
 }

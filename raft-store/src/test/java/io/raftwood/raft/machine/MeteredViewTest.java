@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
@@ -62,7 +64,9 @@ class MeteredViewTest {
   void aCursorThatReachesTheEndIsClosedOnce() {
     MeteredView limit =
         MeteredBatch.ofTransaction(
-            new OverlayBatch(new Endless()), WorkAccount.of(WorkAccount.TRANSACTION_MAX));
+            new OverlayBatch(new Endless()),
+            WorkAccount.of(LevelLimits.RELEASE_1_1.transactionWork()),
+            FeatureLevel.NEWEST);
     StorageCursor cursor = limit.scan(KeyRange.prefix(Bytes.EMPTY));
     assertThat(open).isEqualTo(1);
     assertThatThrownBy(() -> readAll(cursor)).isInstanceOf(WorkAccount.ExceededException.class);

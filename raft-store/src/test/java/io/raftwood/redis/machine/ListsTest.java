@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ListsTest {
   private static final int MANY = RedisLimits.KEYS_MAX;
 
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private InMemoryRedis redis = new InMemoryRedis();
 
   private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
@@ -234,7 +234,9 @@ class ListsTest {
   }
 
   @Test
-  void aLongListIsChangedNearItsEndsAndTrimmedToAShortOne() {
+  void belowLevelSevenALongListIsChangedNearItsEndsAndTrimmedToAShortOne() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+
     int size = 1_000_000_000;
     fillEnds(size);
     call("expire q 1000");
@@ -245,7 +247,7 @@ class ListsTest {
     assertThat(call("lrange q 0 3")).isEqualTo("0 left 1 3");
     assertThat(call("lrange q -3 -1")).isEqualTo((size - 5) + " " + (size - 4) + " " + (size - 1));
 
-    assertThat(call("lrem q 0 1")).contains("only the first 100000 elements");
+    assertThat(call("lrem q 0 1")).contains("only searched within 100000");
     assertThat(call("ltrim q 0 " + MANY)).contains("trim in several steps");
     assertThat(call("llen q")).isEqualTo("" + (size - 2));
 
@@ -256,24 +258,28 @@ class ListsTest {
 
   /** The middle may have an earlier match, which Redis would take. */
   @Test
-  void aMatchBehindTheUnreadMiddleOfALongListIsNotTaken() {
+  void belowLevelSevenAMatchBehindTheUnreadMiddleOfALongListIsNotTaken() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+
     int size = 1_000_000_000;
     fillEnds(size);
     for (String far :
         List.of("lrem q 1 " + (size - 1), "lrem q -1 0", "linsert q after " + (size - 1) + " v")) {
-      assertThat(call(far)).as(far).contains("only the first 100000 elements");
+      assertThat(call(far)).as(far).contains("only searched within 100000");
     }
     assertThat(call("llen q")).isEqualTo("" + size);
   }
 
   @Test
-  void whatMovesTooManyElementsChangesNothing() {
+  void belowLevelSevenWhatMovesTooManyElementsChangesNothing() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+
     int size = 2 * MANY + 3;
     fill(size);
-    assertThat(call("lrem q 1 " + (MANY + 1))).contains("nearer to an end");
-    assertThat(call("linsert q after " + MANY + " v")).contains("nearer to an end");
-    assertThat(call("lpop q " + (MANY + 1))).contains("use a smaller count");
-    assertThat(call("copy q other")).contains("100000 elements to copy");
+    assertThat(call("lrem q 1 " + (MANY + 1))).contains("too far from both ends");
+    assertThat(call("linsert q after " + MANY + " v")).contains("too far from both ends");
+    assertThat(call("lpop q " + (MANY + 1))).contains("take fewer elements");
+    assertThat(call("copy q other")).contains("cannot be copied at once");
     assertThat(call("llen q")).isEqualTo("" + size);
 
     call("lset q -2 1");

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
@@ -98,9 +99,11 @@ class MemoryUsageTest {
     mixed.add(0, command("set k v"));
     String loop = "for i = 1, 1000 do redis.pcall('memory', 'usage', 'h', 'samples', 0) end";
 
-    assertStopsAt(WorkAccount.READ_TRANSACTION_MAX, new RedisTransaction(Map.of(), reads));
-    assertStopsAt(WorkAccount.TRANSACTION_MAX, new RedisTransaction(Map.of(), mixed));
-    assertStopsAt(WorkAccount.TRANSACTION_MAX, script("eval", "redis.call('set', 'k', 1) " + loop));
+    assertStopsAt(LevelLimits.RELEASE_1_1.transactionWork(), new RedisTransaction(Map.of(), reads));
+    assertStopsAt(LevelLimits.RELEASE_1_1.transactionWork(), new RedisTransaction(Map.of(), mixed));
+    assertStopsAt(
+        LevelLimits.RELEASE_1_1.transactionWork(),
+        script("eval", "redis.call('set', 'k', 1) " + loop));
     assertStopsAt(WorkAccount.QUERY_MAX, script("eval_ro", loop));
     assertThat(redis.call("exists", "k")).isEqualTo(number(0));
   }

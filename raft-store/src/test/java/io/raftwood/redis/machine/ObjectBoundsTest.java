@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is too much for one call is refused, and changes nothing. */
 class ObjectBoundsTest {
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private InMemoryRedis redis = new InMemoryRedis();
 
   private void add(String set, int members, int length) {
     List<Bytes> call = new ArrayList<>(List.of(Bytes.utf8("sadd"), Bytes.utf8(set)));
@@ -35,23 +36,24 @@ class ObjectBoundsTest {
 
   @Test
   void largeSetsAreCountedRenamedAndRemovedButNotShownOrCopiedAtOnce() {
-    add("a", 20, 1_000_000);
-    add("b", 20, 1_000_000);
-    for (String[] call : new String[][] {{"sunion", "a", "b"}, {"sunionstore", "a", "a", "b"}}) {
-      refuses("use a smaller range, or HSCAN, SSCAN or ZSCAN", call);
-    }
+    add("a", 26, 1_000_000);
+    add("b", 26, 1_000_000);
+    refuses("use a smaller range, or HSCAN, SSCAN or ZSCAN", "sunion", "a", "b");
+    refuses("writes too many elements", "sunionstore", "a", "a", "b");
     refuses("nothing was changed", "spop", "a", "2");
-    has("a", 20);
+    has("a", 26);
     assertThat(redis.call("rename", "a", "c")).isEqualTo(RedisReply.OK);
     assertThat(redis.call("del", "c")).isEqualTo(new RedisReply.Number(1));
-    has("b", 20);
+    has("b", 26);
   }
 
   @Test
-  void noCommandWritesMoreElementsThanACallCanHave() {
+  void belowLevelSevenNoCommandWritesMoreElementsThanACallCanHave() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+
     add("a", 60_000, 0);
     add("b", 60_000, 0);
-    refuses("exceeds 100000 members", "sunionstore", "a", "a", "b");
+    refuses("more than 100000 members", "sunionstore", "a", "a", "b");
     has("a", 60_000);
   }
 

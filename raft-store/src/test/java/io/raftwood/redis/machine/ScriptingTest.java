@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What scripts do to the rows, and where they end. */
 class ScriptingTest {
@@ -66,17 +68,17 @@ class ScriptingTest {
     redis.call("set", "a", "old");
     Map.of(
             ENDLESS,
-            RedisErrors.SCRIPT_STEPS,
+            LimitErrors.SCRIPT_STEPS,
             "local s='x' while true do s=s..s end",
             RedisErrors.SCRIPT_MEMORY,
             "return string.rep('x',9e6)",
             LimitErrors.SCRIPT_SIZE,
             "local t={string.rep('x',1e4)} for i=1,60 do t={t,t} end return t",
             LimitErrors.SCRIPT_SIZE,
-            "local v=string.rep('x',1e6) for i=1,99 do redis.pcall('hset','h',i,v) end",
-            LimitErrors.SCRIPT_SIZE,
-            "redis.call('setrange','b',1e6,'x') while true do redis.pcall('getbit','b',1) end",
-            LimitErrors.SCRIPT_SIZE)
+            "local v=string.rep('x',1e6) for i=1,199 do redis.pcall('hset','h',i,v) end",
+            RedisErrors.SCRIPT_ROWS,
+            "redis.call('setrange','b',1e6,'x') while true do redis.pcall('bitcount','b',0,0) end",
+            RedisErrors.SCRIPT_WORK)
         .forEach(
             (script, error) -> {
               assertThat(eval(WRITE + script)).as(script).isEqualTo(error);
@@ -97,7 +99,7 @@ class ScriptingTest {
             new RedisReply.Array(
                 List.of(
                     RedisReply.OK,
-                    RedisErrors.SCRIPT_STEPS,
+                    LimitErrors.SCRIPT_STEPS,
                     new RedisReply.Array(List.of(bulk("old"), RedisReply.NIL)))));
   }
 
@@ -128,8 +130,9 @@ class ScriptingTest {
   }
 
   /** Replicas of all builds have to stop a script at the same step: prices need a new level. */
-  @Test
-  void thePriceOfAScriptIsFixed() {
+  @ParameterizedTest
+  @CsvSource({"6, 10358", "7, 8102"})
+  void thePriceOfAScriptIsFixed(int level, long price) {
     redis.call("hset", "h", "f", "v", "g", "w");
     String script =
         "return {redis.call('hgetall',KEYS[1]),redis.sha1hex(ARGV[1]),redis.pcall('x',1.5)}";
@@ -137,8 +140,8 @@ class ScriptingTest {
     for (String compiled : List.of("now", "before")) {
       WorkAccount account = WorkAccount.of(Long.MAX_VALUE);
       MeteredView view = new MeteredView(redis.tablet().newBatch(), account);
-      new RedisMachine().queryWithin(new QueryContext(view, 0, FeatureLevel.NEWEST), query);
-      assertThat(account.spent()).as("compiled " + compiled).isEqualTo(10_358);
+      new RedisMachine().queryWithin(new QueryContext(view, 0, level), query);
+      assertThat(account.spent()).as("compiled " + compiled).isEqualTo(price);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ class SortedSetModelTest {
   private static final int MEMBERS = 4_000;
 
   private final SplittableRandom random = new SplittableRandom(SEED);
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private InMemoryRedis redis = new InMemoryRedis();
   private final Map<String, Integer> scores = new HashMap<>();
   private String when = "";
 
@@ -169,7 +170,9 @@ class SortedSetModelTest {
 
   /** The group's other commands wait for it. */
   @Test
-  void aCommandChangesOnlySoManyMembers() {
+  void belowLevelSevenACommandChangesOnlySoManyMembers() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+
     for (String half : List.of("a", "b")) {
       List<Bytes> call = new ArrayList<>(List.of(Bytes.utf8("zadd"), Bytes.utf8(half)));
       for (int i = 0; i < 50_001; i++) {
@@ -180,8 +183,7 @@ class SortedSetModelTest {
     }
     RedisReply refused =
         RedisReply.Error.of(
-            "the command changes more than 100000 members, nothing was changed: use a"
-                + " smaller range or count");
+            "this is about more than 100000 members, nothing was changed: take a smaller range");
     expect(refused, "zunionstore", "a", 2, "a", "b");
     expect(number(50_001), "zcard", "a");
     expect(number(50_001), "zremrangebyscore", "a", "-inf", "+inf");

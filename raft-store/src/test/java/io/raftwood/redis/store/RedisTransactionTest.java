@@ -189,12 +189,10 @@ class RedisTransactionTest {
     String lengthen = " " + LONG + " x";
     assertNothingDone(
         run(
-            "set n 1",
-            "setrange a" + lengthen,
-            "setrange b" + lengthen,
-            "setrange c" + lengthen,
-            "setrange d" + lengthen,
-            "setrange e" + lengthen));
+            "abcdefghijk"
+                .chars()
+                .mapToObj(key -> "setrange " + (char) key + lengthen)
+                .toArray(String[]::new)));
     assertThat(redis.call("exists", "a", "b")).isEqualTo(number(0));
     assertThat(run("setrange a" + lengthen, "set n 1")).isInstanceOf(RedisReply.Array.class);
   }
@@ -202,8 +200,8 @@ class RedisTransactionTest {
   /** All others of the group would wait for minutes. */
   @Test
   void shortCallsThatReadTooMuchAreUndone() {
-    redis.call("set", "k", "x".repeat(LONG));
-    List<RedisCommand> looks = Collections.nCopies(1000, calls("getrange k 0 0").get(0));
+    redis.call("hset", "k", "f", "x".repeat(LONG));
+    List<RedisCommand> looks = Collections.nCopies(2000, calls("hstrlen k f").get(0));
     List<RedisCommand> all = new ArrayList<>(calls("set n 1"));
     all.addAll(looks);
     assertNothingDone(run(Map.of(), all));
@@ -229,7 +227,10 @@ class RedisTransactionTest {
   @Test
   void itsBytesAreThoseOfTheManual() {
     RedisTransaction calls = new RedisTransaction(Map.of(WATCHED, 7L), calls("persist k", "get k"));
-    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
+    Bytes encoded =
+        TransactionCodec.encode(
+            new TransactionSteps(StorePolicy.flushing(any -> false))
+                .together(calls, SlotRange.ALL));
     String expected =
         "02" // format
             + "01"
@@ -263,7 +264,10 @@ class RedisTransactionTest {
             new RedisTransaction(Map.of(), calls("get k")),
             new RedisTransaction(Map.of(), calls("set k 1")),
             RedisTransaction.revisions(List.of(WATCHED)))) {
-      Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
+      Bytes encoded =
+          TransactionCodec.encode(
+              new TransactionSteps(StorePolicy.flushing(any -> false))
+                  .together(calls, SlotRange.ALL));
       int before = RedisCommand.TRANSACTION_LEVEL - 1;
       assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();
       assertThat(gate.refusal(new Query(Transaction.FAMILY, encoded), before)).isPresent();
@@ -273,7 +277,10 @@ class RedisTransactionTest {
   @Test
   void aQueryThatWritesIsNone() {
     RedisTransaction writes = new RedisTransaction(Map.of(), calls("set k 1"));
-    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(writes, SlotRange.ALL));
+    Bytes encoded =
+        TransactionCodec.encode(
+            new TransactionSteps(StorePolicy.flushing(any -> false))
+                .together(writes, SlotRange.ALL));
     for (Bytes wrong : List.of(encoded, encoded.slice(0, 5), Bytes.of(9), Bytes.EMPTY)) {
       assertThatThrownBy(
               () -> redis.read(0, new Query(Transaction.FAMILY, wrong), TestOptions.INLINE))

@@ -8,6 +8,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Slot;
@@ -38,7 +39,12 @@ class SeveralKeysTest {
   private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
   private final Crossings crossings = new Crossings(shards::rule, () -> 0);
   private final RedisStore dividing =
-      new ReplicatedRedisStore(shards, shards, any -> false, true, crossings::count);
+      new ReplicatedRedisStore(
+          shards,
+          shards,
+          new StorePolicy(
+              any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
+          crossings::count);
 
   @Test
   void dividedCommandsAnswerAsOneGroupWouldWhereverASplitFalls() {
@@ -165,7 +171,10 @@ class SeveralKeysTest {
     InMemoryTablet tablet = new InMemoryRedis().tablet();
     EntryApplier applier = new EntryApplier(List.of(new RedisMachine(counted::count)));
     applier.load(tablet);
-    Bytes steps = TransactionCodec.encode(TransactionSteps.together(multi(calls), SlotRange.ALL));
+    Bytes steps =
+        TransactionCodec.encode(
+            new TransactionSteps(StorePolicy.flushing(any -> false))
+                .together(multi(calls), SlotRange.ALL));
     applier.apply(
         tablet.newBatch(),
         2,

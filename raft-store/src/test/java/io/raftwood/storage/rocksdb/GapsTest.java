@@ -132,7 +132,7 @@ class GapsTest {
     IntStream.range(1, ROWS - 1).forEach(row -> batch.delete(key(row)));
     IntStream.range(0, 5).forEach(i -> rows(batch, KeyRange.ALL, i % 2 == 0));
 
-    assertThat(batch.removedPassed()).isEqualTo(ROWS - 2);
+    assertThat(batch.usage().removedPassed()).isEqualTo(ROWS - 2);
     try (StorageCursor cursor = batch.scan(KeyRange.of(key(1), key(ROWS)))) {
       batch.put(key(9), Bytes.EMPTY);
       assertThat(cursor.next() ? cursor.key() : Bytes.EMPTY).isEqualTo(key(9));

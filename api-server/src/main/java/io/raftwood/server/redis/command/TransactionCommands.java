@@ -130,7 +130,7 @@ public final class TransactionCommands {
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
       return CompletableFuture.completedFuture(replies(session, calls, List.of()));
     }
-    List<RedisCommand> data = ofData.stream().map(call -> call.data().orElseThrow()).toList();
+    List<RedisCommand> data = ofData.stream().map(ParsedRequest::inTransaction).toList();
     return caller
         .ask(session, new RedisTransaction(ended.watched(), data))
         .thenApply(

@@ -2,7 +2,6 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisLimits;
-import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
@@ -107,11 +106,11 @@ public final class OpenTransaction {
           : Optional.of(own.wrongNumber());
     }
     return Refusals.isAllowed(user, call)
-        ? notWithin(call, call.data().get() instanceof RedisListing)
+        ? Optional.empty()
         : Optional.of(Refusals.forbidden(user, call.name()).reply());
   }
 
-  /** Commands that span all groups, or that must be awaited, cannot go into one group's log. */
+  /** Commands that must be awaited cannot go into one group's log. */
   private static Optional<RedisReply.Error> notWithin(ParsedRequest call, boolean refused) {
     return refused
         ? Optional.of(

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.EncodedReplies;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.ByteBudget;
@@ -22,6 +23,9 @@ public final class OutputBufferAccount {
 
   /** Above this, execution pauses: enough for a million small replies. */
   private static final int BYTES_MAX = 8 << 20;
+
+  /** What an element takes beside its value, encoded for the log or for the client. */
+  private static final int FRAMING_BYTES = 8;
 
   private static final RedisReply.Error OVER_BUDGET =
       new RedisReply.Error(
@@ -70,7 +74,7 @@ public final class OutputBufferAccount {
     return bytes <= FREE_BYTES || replies.hasCapacity(bytes);
   }
 
-  /** The bytes of the values in {@code reply}. */
+  /** The bytes of the values in {@code reply}, and of the framing of a long array. */
   public static long length(RedisReply reply) {
     if (reply instanceof RedisReply.Bulk bulk) {
       return bulk.value().length();
@@ -91,7 +95,7 @@ public final class OutputBufferAccount {
   }
 
   private static long length(List<RedisReply> replies) {
-    long bytes = 0;
+    long bytes = replies instanceof EncodedReplies ? (long) FRAMING_BYTES * replies.size() : 0;
     for (RedisReply reply : replies) {
       bytes += length(reply);
     }

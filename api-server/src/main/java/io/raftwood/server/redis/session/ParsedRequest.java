@@ -127,6 +127,11 @@ public record ParsedRequest(
         : Optional.empty();
   }
 
+  /** The data command as a part of a transaction, which the replicas run whole. */
+  public RedisCommand inTransaction() {
+    return lists() ? CommandTable.listingWithin(request.arguments(), database) : data.orElseThrow();
+  }
+
   /** Whether this command scans all keys. */
   public boolean lists() {
     return data.filter(RedisListing.class::isInstance).isPresent();

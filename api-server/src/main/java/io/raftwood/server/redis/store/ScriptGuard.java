@@ -2,6 +2,7 @@ package io.raftwood.server.redis.store;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -11,6 +12,7 @@ import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.script.Script;
 import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.Arguments;
@@ -23,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A store that pauses scripts which have hit a limit, since every replica of the group has spent
- * its time on them.
+ * A store that pauses a call of a script which has hit a limit, since every replica of the group
+ * has spent its time on it. The same script goes on with other keys or arguments.
  */
 public final class ScriptGuard implements DelegatingRedisStore {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -33,16 +35,24 @@ public final class ScriptGuard implements DelegatingRedisStore {
           "TRYAGAIN", "this script has just exceeded a limit, nothing was done: retry in a second");
   private static final Map<RedisReply.Error, String> LIMITS =
       Map.of(
-          RedisErrors.SCRIPT_STEPS, "steps",
-          RedisErrors.SCRIPT_MEMORY, "memory",
-          LimitErrors.SCRIPT_SIZE, "size",
-          LimitErrors.WORK, "size");
+          LimitErrors.SCRIPT_STEPS,
+          "steps",
+          RedisErrors.SCRIPT_ROWS,
+          "size",
+          RedisErrors.SCRIPT_WORK,
+          "size",
+          RedisErrors.SCRIPT_MEMORY,
+          "memory",
+          LimitErrors.SCRIPT_SIZE,
+          "size",
+          LimitErrors.WORK,
+          "size");
 
   private final RedisStore store;
   private final LongSupplier nanos;
   private final Counter aborted;
 
-  /** When each script's pause began. Reaching a limit takes long, so there are few. */
+  /** When each call's pause began. Reaching a limit takes long, so there are few. */
   private final Map<String, Long> paused = new ConcurrentHashMap<>();
 
   public ScriptGuard(RedisStore store, LongSupplier nanos, PrometheusRegistry registry) {
@@ -96,9 +106,12 @@ public final class ScriptGuard implements DelegatingRedisStore {
     return done;
   }
 
-  /** Includes the mode, so that a read-only user cannot pause a script for writers. */
+  /** Includes the mode, so that a read-only user cannot pause a call for writers. */
   private static String name(GenericCommand script) {
-    return sha(script) + script.writes();
+    List<Bytes> arguments = script.invocation().arguments();
+    ByteWriter digests = new ByteWriter().u8(script.invocation().database());
+    arguments.stream().skip(2).forEach(argument -> digests.raw(Script.sha1(argument)));
+    return sha(script) + script.writes() + Script.sha1(digests.toBytes()).toHex();
   }
 
   private static String sha(GenericCommand script) {

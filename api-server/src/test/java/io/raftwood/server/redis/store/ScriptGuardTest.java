@@ -10,8 +10,8 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
@@ -38,7 +38,7 @@ class ScriptGuardTest {
     RedisStore guard = new ScriptGuard(new InMemoryRedis(), nanos::get, registry);
     String script = "while ARGV[1] do end return 1";
 
-    assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(RedisErrors.SCRIPT_STEPS);
+    assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(LimitErrors.SCRIPT_STEPS);
     assertThat(call(guard, "evalsha", LockScript.digest(Bytes.utf8(script)), "0"))
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("TRYAGAIN"));

@@ -155,7 +155,8 @@ public final class ReceiptCommands {
     return () -> first.getAndSet(false) || context.account().spent() < WORK_ENOUGH;
   }
 
-  private static RedisReply flush(CommandContext context, int database) {
+  /** Keeps the elements that were popped from keys of {@code database} from going back. */
+  public static RedisReply flush(CommandContext context, int database) {
     if (StoredReceipts.owners(context.found(0).context().view()).values().stream()
         .anyMatch(count -> count > 0)) {
       ApplyContext apply = context.stored(database).context();

@@ -5,12 +5,14 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
@@ -104,7 +106,8 @@ public final class CommandContext {
 
   /** Runs the command. If it is aborted, its changes are undone. */
   public RedisReply run(CommandSpec spec, BiConsumer<String, SlotSpan> crossings) {
-    if (GenericCommand.findsKeys(spec.form().name())) {
+    if (GenericCommand.findsKeys(spec.form().name())
+        || spec.flags().contains(CommandFlag.ALL_KEYS)) {
       touched = Optional.of(new SlotSpan());
     }
     Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
@@ -134,6 +137,7 @@ public final class CommandContext {
   public RedisReply call(CommandSpec spec, List<Bytes> arguments) {
     return reply(
         () -> {
+          account().memory().beginCall();
           RedisSyntax.check(spec.form(), arguments);
           spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
           if (spec.form().writes()) {
@@ -210,6 +214,23 @@ public final class CommandContext {
     if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.admits(key))) {
       throw new AbortedException(LimitErrors.OTHER_GROUP);
     }
+  }
+
+  /** Aborts the command unless this group owns all slots. No split could keep that so. */
+  public void requireAllSlots() {
+    touched.ifPresent(
+        span -> {
+          span.add(rule -> 0);
+          span.add(rule -> Slot.COUNT - 1);
+        });
+    Ownership own = reads.ownership();
+    if (!(own.epoch() == 0 ? invocation.slots() : own.slots()).equals(SlotRange.ALL)) {
+      throw new AbortedException(RedisErrors.SEVERAL_GROUPS);
+    }
+  }
+
+  public boolean mayFlush(int other) {
+    return invocation.mayFlush(other);
   }
 
   /** Keys and objects for reading, with what the command has changed so far. */

@@ -71,19 +71,18 @@ public record CommandSpec(
         Optional.empty());
   }
 
-  /** A command that is parsed to a record, which has its keys. Listings span groups. */
+  /** A command that is parsed to a record, which has its keys. */
   public static CommandSpec ofRecord(CommandParser parser) {
     CommandSpec spec =
         of(
             parser.form(),
             (context, arguments) -> context.execute(parser.reader().apply(arguments)));
-    return new CommandSpec(
-        spec.form,
-        parser.form().hasKeys() ? spec.flags : spec.with(CommandFlag.NO_SCRIPT).flags,
-        spec.level,
-        arguments -> List.of(),
-        spec.implementation,
-        Optional.of(parser));
+    return spec.withKeys(arguments -> List.of()).parsedBy(parser);
+  }
+
+  /** This entry for a command that clients send as a record. */
+  public CommandSpec parsedBy(CommandParser reader) {
+    return new CommandSpec(form, flags, level, keyFinder, implementation, Optional.of(reader));
   }
 
   /** A command that only nodes send. None makes the data grow for long. */
@@ -117,6 +116,11 @@ public record CommandSpec(
     if (parser.isPresent()) {
       return parser.get().parse(arguments);
     }
+    return generic(arguments);
+  }
+
+  /** Like {@link #parse}, but the replicas get the arguments as they are. */
+  public GenericCommand generic(List<Bytes> arguments) {
     RedisSyntax.check(form, arguments);
     Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
     return new GenericCommand(

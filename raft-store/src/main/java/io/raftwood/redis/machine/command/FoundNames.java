@@ -5,6 +5,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisErrors;
@@ -71,6 +72,13 @@ public record FoundNames(QueryContext context) {
   /** The key {@code name}, if there is one; refuses an object. */
   public Optional<FoundKey> key(Bytes name) {
     return find(name).string();
+  }
+
+  /** Like {@link #key}, for a command that copies only parts of the value. */
+  public Optional<FoundKey> keyInPlace(Bytes name) {
+    return context.view() instanceof MeteredBatch metered
+        ? new FoundNames(context.with(metered.inPlace())).key(name)
+        : key(name);
   }
 
   /** The object {@code name}, if there is one; refuses what is not of {@code type}. */

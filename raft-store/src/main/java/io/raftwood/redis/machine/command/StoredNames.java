@@ -9,6 +9,7 @@ import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredList;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.RedisErrors;
 import java.util.Optional;
 
@@ -21,6 +22,13 @@ public record StoredNames(ApplyContext context) {
       throw new RefusedException(RedisErrors.WRONG_TYPE);
     }
     return key;
+  }
+
+  /** Like {@link #key}, for a command that copies only parts of the value. */
+  public StoredKey keyInPlace(Bytes name) {
+    return context.batch() instanceof MeteredBatch metered
+        ? new StoredNames(context.with(metered.inPlace())).key(name)
+        : key(name);
   }
 
   /** The object {@code name}, there or not; refuses what is not of {@code type}. */

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
@@ -32,24 +33,47 @@ public final class WorkLimit {
 
   private static final int ELEMENT_COST = 320;
 
+  /** Enough for a million UUIDs. */
+  private static final int LONG_BYTES = 40 << 20;
+
+  private static final int LONG_ELEMENTS = 1_000_000;
+
+  /** The memory of an element that is written: two rows, each with a copy at the commit. */
+  private static final int WRITTEN_OVERHEAD = 420;
+
+  private static final int WRITTEN_COPIES = 5;
+
   private final boolean brief;
   private final EntryBudget budget;
   private final WorkAccount account;
+  private final LevelLimits limits;
   private RedisReply.Error tooLong = LimitErrors.OBJECT_REPLY;
   private long looksLeft;
-  private long bytesLeft;
+  private long elementsLeft = Long.MAX_VALUE;
+  private long bytesLeft = BYTES;
 
-  private WorkLimit(boolean brief, EntryBudget budget, StorageView view) {
+  /** An element counts as so many times its length, plus the overhead. */
+  private int copies = 1;
+
+  private int overhead = RedisLimits.REPLY_OVERHEAD;
+
+  private WorkLimit(boolean brief, EntryBudget budget, StorageView view, int level) {
     this.account = ((MeteredView) view).account();
     this.brief = brief;
     this.budget = budget;
-    this.looksLeft = brief ? SHORT_LOOKS : RedisLimits.LOOKS_MAX;
-    this.bytesLeft = brief ? SHORT_BYTES : BYTES;
+    this.limits = LevelLimits.of(level);
+    this.looksLeft = brief ? SHORT_LOOKS : limits.elementsRead();
   }
 
   /** The full limit of a query. */
   public static WorkLimit whole(QueryContext context) {
-    return new WorkLimit(false, new EntryBudget(), context.view());
+    WorkLimit limit = new WorkLimit(false, new EntryBudget(), context.view(), context.level());
+    if (limit.limits.chargesOnce()) {
+      limit.elementsLeft = LONG_ELEMENTS;
+      limit.bytesLeft = LONG_BYTES;
+      limit.overhead = 0;
+    }
+    return limit;
   }
 
   /**
@@ -57,18 +81,32 @@ public final class WorkLimit {
    * many elements, and an entry holds hundreds of commands.
    */
   public static WorkLimit of(ApplyContext context) {
-    return new WorkLimit(false, context.budget(), context.batch());
+    WorkLimit limit = new WorkLimit(false, context.budget(), context.batch(), context.level());
+    if (limit.limits.chargesOnce()) {
+      limit.bytesLeft = limit.limits.transactionMemory();
+      limit.copies = WRITTEN_COPIES;
+      limit.overhead = WRITTEN_OVERHEAD;
+      limit.tooLong = RedisErrors.ELEMENTS_WRITTEN;
+    }
+    return limit;
   }
 
   /** The small limit for I/O threads; exceeding it gives {@link RedisErrors#LONG}. */
   public static WorkLimit brief(QueryContext context) {
-    return new WorkLimit(true, new EntryBudget(), context.view());
+    WorkLimit limit = new WorkLimit(true, new EntryBudget(), context.view(), context.level());
+    limit.bytesLeft = SHORT_BYTES;
+    return limit;
   }
 
   /** Sets the error for exceeding the size limit. */
   public WorkLimit refusing(RedisReply.Error error) {
     tooLong = error;
     return this;
+  }
+
+  /** Whether a command may move, copy, store or remove {@code count} elements. */
+  public boolean mayWrite(long count) {
+    return count <= limits.elementsWritten();
   }
 
   /** See {@link WorkAccount#isLegacy}. */
@@ -100,8 +138,9 @@ public final class WorkLimit {
     budget.take(ELEMENT_COST + value.length());
     // A reply can repeat one row many times.
     MemoryMeter.use((long) value.length() + RedisLimits.REPLY_OVERHEAD);
-    bytesLeft -= value.length() + RedisLimits.REPLY_OVERHEAD;
-    if (bytesLeft < 0) {
+    account.memory().holdForCall((long) value.length() + RedisLimits.REPLY_OVERHEAD);
+    bytesLeft -= (long) copies * value.length() + overhead;
+    if (bytesLeft < 0 || --elementsLeft < 0) {
       throw new RefusedException(brief ? RedisErrors.LONG : tooLong);
     }
   }

@@ -79,7 +79,7 @@ public record KeyReader(QueryContext context) implements RedisRead.Handler<Redis
 
   @Override
   public RedisReply getRange(RedisRead.GetRange query) {
-    Optional<FoundKey> found = find(query.key());
+    Optional<FoundKey> found = names().keyInPlace(query.key());
     long length = found.map(FoundKey::length).orElse(0);
     if (query.first() < 0 && query.last() < 0 && query.first() > query.last()) {
       return new RedisReply.Bulk(Bytes.EMPTY);

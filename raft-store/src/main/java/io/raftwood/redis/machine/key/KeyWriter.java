@@ -1,6 +1,5 @@
 package io.raftwood.redis.machine.key;
 
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.StrictNumbers;
@@ -8,7 +7,6 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.StoredKey;
-import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.ObjectWrite;
@@ -133,36 +131,27 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
 
   @Override
   public RedisReply append(RedisWrite.Append command) {
-    StoredKey key = key(command.key());
+    StoredKey key = new StoredNames(context).keyInPlace(command.key());
     long length = (long) length(key) + command.tail().length();
     if (length > KvLimits.FIRST_VALUE_BYTES_MAX) {
       return RedisErrors.TOO_LONG;
     }
-    Bytes head = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
-    return replace(key, head.concat(command.tail()), EventName.APPEND);
+    return overwrite(key, length(key), command.tail(), EventName.APPEND);
   }
 
   @Override
   public RedisReply setRange(RedisWrite.SetRange command) {
-    StoredKey key = key(command.key());
+    StoredKey key = new StoredNames(context).keyInPlace(command.key());
     if (command.part().isEmpty()) {
       return new RedisReply.Number(length(key));
     }
-    Bytes old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
-    int offset = command.offset();
-    int end = offset + command.part().length();
-    MemoryMeter.useValue(end);
-    ByteWriter changed = new ByteWriter(Math.max(end, old.length()));
-    changed.raw(old.slice(0, Math.min(offset, old.length())));
-    changed.raw(new byte[Math.max(0, offset - old.length())]);
-    changed.raw(command.part()).raw(old.slice(Math.min(end, old.length())));
-    return replace(key, changed.toBytes(), EventName.SETRANGE);
+    return overwrite(key, command.offset(), command.part(), EventName.SETRANGE);
   }
 
-  /** Writes a value that keeps the expiry; replies with its length. */
-  private RedisReply replace(StoredKey key, Bytes value, EventName event) {
-    key.replace(value, event);
-    return new RedisReply.Number(value.length());
+  private static RedisReply overwrite(StoredKey key, int offset, Bytes part, EventName event) {
+    int length = key.overwrite(offset, part);
+    key.report(event);
+    return new RedisReply.Number(length);
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.FoundObject;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
@@ -21,6 +20,8 @@ public final class MemoryCommands {
               new CommandSignature("memory|usage", -3, false, 2, 2, 1), MemoryCommands::usage));
 
   private static final int DEFAULT_SAMPLES = 5;
+
+  private static final int SAMPLES_MAX = 1_000_000;
 
   private MemoryCommands() {}
 
@@ -47,7 +48,7 @@ public final class MemoryCommands {
         throw arguments.syntaxError();
       }
     }
-    return (int) Math.min(samples == 0 ? Long.MAX_VALUE : samples, RedisLimits.LOOKS_MAX);
+    return (int) Math.min(samples == 0 ? Long.MAX_VALUE : samples, SAMPLES_MAX);
   }
 
   /** Extrapolates from the first elements. */

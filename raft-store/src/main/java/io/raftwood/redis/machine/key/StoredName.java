@@ -11,7 +11,6 @@ import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.machine.set.RandomElements;
@@ -135,7 +134,7 @@ final class StoredName {
     target.copy(
         from,
         (rowKey, value) -> {
-          if (++rows[0] > RedisLimits.KEYS_MAX) {
+          if (!workLimit.mayWrite(++rows[0])) {
             throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
           }
           workLimit.take(rowKey);
@@ -149,7 +148,7 @@ final class StoredName {
     WorkLimit workLimit = WorkLimit.of(context);
     try (Elements elements = from.all()) {
       while (elements.next()) {
-        if (copied.size() == RedisLimits.KEYS_MAX) {
+        if (!workLimit.mayWrite(copied.size() + 1)) {
           throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
         }
         workLimit.take(elements.name());

@@ -8,6 +8,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.StoredList;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisErrors;
@@ -41,13 +42,25 @@ public final class ListEdits {
                   "ltrim", 4, (context, arguments) -> new ListEdits(context).trim(arguments))
               .with(CommandFlag.ALLOWED_WHEN_FULL));
 
-  /** Most elements that a command moves or removes. */
-  private static final int ROWS_MAX = RedisLimits.KEYS_MAX;
+  /** A search keeps up to so many bytes of the elements that it passes, in case they are moved. */
+  private static final int PASSED_BYTES_MAX = 8 << 20;
+
+  /**
+   * If more elements are trimmed, and fewer stay, those are written anew and a purge does the rest.
+   */
+  private static final int TRIMMED_IN_PLACE = 64;
 
   private final CommandContext context;
   private final WorkLimit workLimit;
+  private final LevelLimits limits;
+
+  /** The first elements that the search has read, from {@link #searchedFrom} on. */
+  private final List<Bytes> passed = new ArrayList<>();
+
+  private ListEnd searchedFrom = LEFT;
 
   private ListEdits(CommandContext context) {
+    this.limits = LevelLimits.of(context.level());
     this.context = context;
     this.workLimit = context.stored().workLimit().refusing(LimitErrors.ELEMENTS_MOVED);
   }
@@ -88,12 +101,12 @@ public final class ListEdits {
     long left = matches.get(0) + behind;
     ListEnd end = left <= found.size() - left ? LEFT : RIGHT;
     long moved = Math.min(left, found.size() - left);
-    if (moved > ROWS_MAX) {
+    if (!workLimit.mayWrite(moved)) {
       return LimitErrors.ELEMENTS_MOVED;
     }
-    List<Bytes> values = ListReads.values(found.walk(end, 0, moved), workLimit);
+    List<Bytes> values = without(List.of(), found, end, moved);
     values.add(value);
-    replaceEnd(list, end, moved, values);
+    list.replaceEnd(end, moved, values);
     list.object().save(EventName.LINSERT);
     return new RedisReply.Number(list.size());
   }
@@ -128,34 +141,38 @@ public final class ListEdits {
         to = next;
       }
     }
-    if (found.size() - (to - from) > ROWS_MAX) {
+    if (!workLimit.mayWrite(found.size() - (to - from))) {
       throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
     }
-    List<Bytes> left = without(removed, found.walk(LEFT, 0, from));
-    List<Bytes> right = without(removed, found.walk(RIGHT, 0, found.size() - to));
-    replaceEnd(list, LEFT, from, left);
-    replaceEnd(list, RIGHT, found.size() - to, right);
+    List<Bytes> left = without(removed, found, LEFT, from);
+    List<Bytes> right = without(removed, found, RIGHT, found.size() - to);
+    list.replaceEnd(LEFT, from, left);
+    list.replaceEnd(RIGHT, found.size() - to, right);
   }
 
-  private List<Bytes> without(List<Long> removed, FoundList.Walk walk) {
+  /**
+   * The {@code count} elements at an end, the outermost first, but for the {@code removed} ones.
+   */
+  private List<Bytes> without(List<Long> removed, FoundList list, ListEnd end, long count) {
     List<Bytes> kept = new ArrayList<>();
-    try (walk) {
-      while (walk.next()) {
-        boolean stays = Collections.binarySearch(removed, walk.index()) < 0;
-        workLimit.take(stays ? walk.value() : Bytes.EMPTY);
+    long known = end == searchedFrom ? Math.min(count, passed.size()) : 0;
+    // A search from the other end may have passed the inner elements.
+    long unknownEnd = end == searchedFrom ? count : Math.min(count, list.size() - passed.size());
+    try (FoundList.Walk walk = list.walk(end, known, unknownEnd - known)) {
+      for (long i = 0; i < count; i++) {
+        Bytes value =
+            i >= known && walk.next()
+                ? walk.value()
+                : passed.get((int) (end == searchedFrom ? i : list.size() - 1 - i));
+        boolean stays =
+            Collections.binarySearch(removed, end == LEFT ? i : list.size() - 1 - i) < 0;
+        workLimit.take(stays ? value : Bytes.EMPTY);
         if (stays) {
-          kept.add(walk.value());
+          kept.add(value);
         }
       }
     }
     return kept;
-  }
-
-  /** Puts {@code values}, the outermost first, in the place of {@code count} elements at an end. */
-  private static void replaceEnd(StoredList list, ListEnd end, long count, List<Bytes> values) {
-    Collections.reverse(values);
-    list.remove(end, count);
-    list.push(end, values);
   }
 
   /**
@@ -165,13 +182,20 @@ public final class ListEdits {
    */
   private List<Long> search(FoundList list, Bytes value, ListEnd from, long wanted) {
     List<Long> matches = new ArrayList<>();
-    boolean whole = list.size() <= RedisLimits.LOOKS_MAX;
-    try (FoundList.Walk walk = list.walk(from, 0, whole ? list.size() : ROWS_MAX)) {
+    boolean whole = list.size() <= limits.elementsRead();
+    // Below that level, all replicas must be charged for reading the moved elements again.
+    long room = limits.chargesOnce() ? PASSED_BYTES_MAX : 0;
+    searchedFrom = from;
+    try (FoundList.Walk walk = list.walk(from, 0, whole ? list.size() : limits.elementsWritten())) {
       while (matches.size() < wanted && walk.next()) {
+        room -= walk.value().length() + RedisLimits.REPLY_OVERHEAD;
+        if (room >= 0) {
+          passed.add(walk.value());
+        }
         if (walk.value().equals(value)) {
           matches.add(walk.index());
         }
-        if (matches.size() > ROWS_MAX) {
+        if (!workLimit.mayWrite(matches.size())) {
           throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
         }
       }
@@ -192,7 +216,7 @@ public final class ListEdits {
     }
     long first = range.first(size);
     long kept = range.count(size);
-    if (kept > 0 && size - kept <= ROWS_MAX) {
+    if (kept > 0 && workLimit.mayWrite(size - kept) && !isCheaperToRewrite(list, first, kept)) {
       for (long i = kept; i < size; i++) {
         // Removed rows are not read, so the view does not charge for them.
         context.account().row(0, 0);
@@ -200,7 +224,7 @@ public final class ListEdits {
       }
       list.remove(LEFT, first);
       list.remove(RIGHT, size - first - kept);
-    } else if (kept <= ROWS_MAX) {
+    } else if (workLimit.mayWrite(kept)) {
       FoundList.Walk rest = list.found().orElseThrow().walk(LEFT, first, kept);
       list.replace(ListReads.values(rest, workLimit.refusing(LimitErrors.LIST_TRIM)));
     } else {
@@ -208,5 +232,20 @@ public final class ListEdits {
     }
     list.object().save(EventName.LTRIM);
     return RedisReply.OK;
+  }
+
+  /** The elements that stay may be large, while the trimmed ones are not even read. */
+  private boolean isCheaperToRewrite(StoredList list, long first, long kept) {
+    long trimmed = list.size() - kept;
+    if (!limits.chargesOnce() || trimmed <= Math.max(kept, TRIMMED_IN_PLACE)) {
+      return false;
+    }
+    long room = Math.min(PASSED_BYTES_MAX, trimmed * RedisLimits.REPLY_OVERHEAD);
+    try (FoundList.Walk walk = list.found().orElseThrow().walk(LEFT, first, kept)) {
+      while (room >= 0 && walk.next()) {
+        room -= walk.value().length();
+      }
+    }
+    return room >= 0;
   }
 }

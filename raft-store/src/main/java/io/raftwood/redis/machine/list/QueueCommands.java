@@ -11,12 +11,12 @@ import io.raftwood.kv.object.StoredList;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.command.StoredNames;
+import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
@@ -93,13 +93,12 @@ public final class QueueCommands {
     if (taken == 0) {
       return List.of();
     }
-    if (taken > RedisLimits.KEYS_MAX) {
+    WorkLimit workLimit = names.workLimit().refusing(LimitErrors.ELEMENTS_POPPED);
+    if (!workLimit.mayWrite(taken)) {
       throw new RefusedException(LimitErrors.ELEMENTS_POPPED);
     }
     FoundList found = list.found().orElseThrow();
-    List<Bytes> values =
-        ListReads.values(
-            found.walk(end, 0, taken), names.workLimit().refusing(LimitErrors.ELEMENTS_POPPED));
+    List<Bytes> values = ListReads.values(found.walk(end, 0, taken), workLimit);
     list.remove(end, taken);
     list.object().save(popped(end));
     return values;

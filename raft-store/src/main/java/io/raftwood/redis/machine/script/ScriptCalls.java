@@ -61,7 +61,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     if (!spec.form().takes(arguments.size())) {
       return RedisReply.Error.of("Wrong number of args calling Redis command from script");
     }
-    if (spec.flags().contains(CommandFlag.NO_SCRIPT)) {
+    if (spec.flags().contains(CommandFlag.NO_SCRIPT) || spec.level() > context.level()) {
       return NOT_ALLOWED;
     }
     if (spec.form().writes() && !mayWrite) {
@@ -76,11 +76,15 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     return FORBIDDEN.contains(name) || find(name, arguments).isPresent();
   }
 
-  /** A command of a later level is unknown, as it is to the replicas of an earlier build. */
+  /**
+   * A command of a later level is unknown, as it is to the replicas of an earlier build. Those know
+   * the listings, and do not allow them.
+   */
   private Optional<CommandSpec> find(String name, List<Bytes> arguments) {
     return context
         .find(name, arguments)
-        .filter(spec -> spec.level() <= context.level())
+        .filter(
+            spec -> spec.level() <= context.level() || spec.flags().contains(CommandFlag.ALL_KEYS))
         .or(() -> Optional.ofNullable(OF_CONNECTION.get(name)));
   }
 

@@ -1,9 +1,11 @@
 package io.raftwood.redis.machine.script;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.lua.Budget;
 import io.raftwood.lua.LimitExceededException;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.raft.TransactionMemory;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
@@ -56,10 +58,8 @@ public final class ScriptingCommands {
   private static final long BRIEF_STEPS = 20_000;
   private static final long BRIEF_BYTES = 1 << 20;
 
-  // Prices in steps of the work account. A script at all of its own limits stays within the account
-  // of a transaction, so that its reply names the limit.
+  // Prices in steps of the work account.
   private static final int WORK_PER_RUN = 256;
-  private static final int WORK_PER_STEP = 8;
   private static final int WORK_PER_SOURCE_BYTE = 8;
   private static final int ALLOCATED_BYTES_PER_WORK = 8;
 
@@ -127,10 +127,8 @@ public final class ScriptingCommands {
     int keys = keyCount(arguments.any(), arguments.left());
     List<Bytes> rest = arguments.rest();
     boolean brief = context.mode() == Invocation.Mode.BRIEF;
-    Budget budget =
-        (brief ? new Budget(BRIEF_STEPS, BRIEF_BYTES) : Budget.standard())
-            // The collector rounds a large string up, to twice its size at most.
-            .reserving(bytes -> MemoryMeter.use(2 * bytes));
+    LevelLimits limits = LevelLimits.of(context.level());
+    Budget budget = budget(context, limits, brief);
     ScriptCalls calls =
         new ScriptCalls(context, writes && script.access() != Script.Access.READ_ONLY);
     try {
@@ -141,20 +139,39 @@ public final class ScriptingCommands {
     } catch (ReplyTooLongException e) {
       throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.SCRIPT_SIZE);
     } finally {
-      long steps = Math.min(budget.steps(), Budget.MAX_STEPS);
-      long bytes = Math.min(budget.bytes(), Budget.MAX_BYTES);
-      context.account().steps(steps * WORK_PER_STEP + bytes / ALLOCATED_BYTES_PER_WORK);
+      context.account().scriptSteps(budget.steps(), limits);
+      context.account().steps(budget.bytes() / ALLOCATED_BYTES_PER_WORK);
     }
+  }
+
+  /** A script at its own limits stays within the account, so that its reply names the limit. */
+  private static Budget budget(CommandContext context, LevelLimits limits, boolean brief) {
+    Budget budget;
+    if (brief) {
+      budget = new Budget(BRIEF_STEPS, BRIEF_BYTES);
+    } else if (limits.chargesOnce()) {
+      long steps = context.account().limit() / 2 / limits.scriptStepWork();
+      budget = new Budget(steps, Budget.MAX_BYTES).collecting();
+    } else {
+      budget = Budget.standard();
+    }
+    return budget.reserving(
+        bytes -> {
+          context.account().memory().holdForScript(bytes);
+          // The collector rounds a large string up, to twice its size at most.
+          MemoryMeter.use(2 * bytes);
+        });
   }
 
   private static RedisReply.Error limitError(LimitExceededException exceeded) {
     return exceeded.limit() == LimitExceededException.Limit.STEPS
-        ? RedisErrors.SCRIPT_STEPS
+        ? LimitErrors.SCRIPT_STEPS
         : RedisErrors.SCRIPT_MEMORY;
   }
 
   private static Script stored(CommandContext context, Bytes name) {
     Optional<Bytes> sha = sha(name);
+    // SCRIPT FLUSH, an eviction or a rollback may have removed a script that has run before.
     Bytes text =
         sha.flatMap(known -> find(context, known))
             .orElseThrow(() -> new RefusedException(RedisErrors.NO_SCRIPT));
@@ -170,10 +187,22 @@ public final class ScriptingCommands {
     return script;
   }
 
-  /** Compiling is charged whether or not this node's cache has the result. */
+  /**
+   * Compiling is charged whether or not this node's cache has the result, once in a transaction.
+   */
   private static Script compile(CommandContext context, Bytes sha, Bytes text) {
-    context.account().steps(WORK_PER_RUN + (long) text.length() * WORK_PER_SOURCE_BYTE);
-    return COMPILED.compile(sha, text);
+    context.account().steps(WORK_PER_RUN);
+    TransactionMemory memory = context.account().memory();
+    Optional<Script> shared = memory.shared(sha, Script.class);
+    if (shared.isPresent()) {
+      return shared.get();
+    }
+    context.account().steps((long) text.length() * WORK_PER_SOURCE_BYTE);
+    Script script = COMPILED.compile(sha, text);
+    if (LevelLimits.of(context.level()).chargesOnce() && memory.share(sha, script, text.length())) {
+      MemoryMeter.keep(script.chunk().heapBytes());
+    }
+    return script;
   }
 
   private static Optional<Bytes> find(CommandContext context, Bytes sha) {

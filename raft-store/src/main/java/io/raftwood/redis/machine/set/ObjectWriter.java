@@ -12,7 +12,6 @@ import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.ObjectWrite.PopMembers;
 import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
@@ -188,9 +187,9 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
             member -> {
               workLimit.take(member);
               members.add(member);
-              return members.size() <= RedisLimits.KEYS_MAX;
+              return workLimit.mayWrite(members.size());
             });
-    if (members.size() > RedisLimits.KEYS_MAX) {
+    if (!workLimit.mayWrite(members.size())) {
       return LimitErrors.MEMBERS_STORED;
     }
     if (members.isEmpty()) {

@@ -114,7 +114,7 @@ public final class StreamCommands {
     StreamId id = wanted.get().after(last, Streams.nowMillis(context));
     StoredStream stream = found.orElseGet(() -> Streams.made(context, key));
     stream.append(new Entry(id, fields));
-    long trimmed = trim.apply(stream);
+    long trimmed = trim.apply(stream, context.level());
     stream.head().save(EventName.XADD);
     if (trimmed > 0) {
       stream.head().report(EventName.XTRIM);
@@ -143,7 +143,7 @@ public final class StreamCommands {
     }
     trim.check(true);
     Optional<StoredStream> stream = Streams.stored(context, key);
-    long trimmed = stream.map(trim::apply).orElse(0L);
+    long trimmed = stream.map(found -> trim.apply(found, context.level())).orElse(0L);
     if (trimmed > 0) {
       stream.get().head().save(EventName.XTRIM);
     }

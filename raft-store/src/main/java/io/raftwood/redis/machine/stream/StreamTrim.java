@@ -3,8 +3,8 @@ package io.raftwood.redis.machine.stream;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.command.AbortedException;
 import io.raftwood.redis.syntax.Arguments;
@@ -32,6 +32,7 @@ final class StreamTrim {
   /** The first IDs, as far as they were read. */
   private final List<StreamId> front = new ArrayList<>();
 
+  private long readMax;
   private long counted;
   private Optional<StreamId> kept = Optional.empty();
 
@@ -87,7 +88,8 @@ final class StreamTrim {
   }
 
   /** Trims {@code stream}, and returns the number of removed entries. */
-  long apply(StoredStream stream) {
+  long apply(StoredStream stream, int level) {
+    readMax = LevelLimits.of(level).elementsRead();
     long most = approximate ? limit.orElse(DEFAULT_LIMIT) : 0;
     most = most == 0 ? Long.MAX_VALUE : most;
     long count = Math.min(most, excess(stream, most));
@@ -114,12 +116,12 @@ final class StreamTrim {
     }
     StreamId last = minId.get().previous().orElseThrow();
     counted = 0;
-    long enough = Math.min(most, RedisLimits.LOOKS_MAX);
+    long enough = Math.min(most, readMax);
     if (stream.ids(StreamId.MIN, last, false, id -> ++counted < enough) || counted == most) {
       return counted;
     }
     counted = 0;
-    if (!stream.ids(minId.get(), StreamId.MAX, true, id -> ++counted < RedisLimits.LOOKS_MAX)) {
+    if (!stream.ids(minId.get(), StreamId.MAX, true, id -> ++counted < readMax)) {
       throw new AbortedException(LimitErrors.STREAM_TRIM);
     }
     return stream.length() - counted;
@@ -131,7 +133,7 @@ final class StreamTrim {
     boolean few = count <= REMOVED_AT_ONCE;
     boolean backward = !few && rest < count;
     long steps = backward ? rest : count + Math.min(1, rest);
-    if (steps > RedisLimits.LOOKS_MAX) {
+    if (steps > readMax) {
       throw new AbortedException(LimitErrors.STREAM_TRIM);
     }
     counted = 0;

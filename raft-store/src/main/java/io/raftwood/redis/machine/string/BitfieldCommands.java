@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.StoredKey;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
@@ -14,6 +15,7 @@ import io.raftwood.redis.syntax.Arguments;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code BITFIELD}: integers of 1 to 64 bits at any bit offset of a string. */
 final class BitfieldCommands {
@@ -49,24 +51,28 @@ final class BitfieldCommands {
       return (int) ((offset + bits + 7) >> 3);
     }
 
+    int firstByte() {
+      return (int) (offset >> 3);
+    }
+
     /** Truncates {@code number} to the field's width. */
     long wrap(long number) {
       int unused = Long.SIZE - bits;
       return signed ? (number << unused) >> unused : number & max();
     }
 
-    long read(byte[] value) {
+    /** Reads the field from a {@code value} that begins at the byte {@code start} of its string. */
+    long read(byte[] value, int start) {
       long number = 0;
       for (long at = offset; at < offset + bits; at++) {
-        int index = (int) (at >> 3);
-        number = (number << 1) | (index < value.length ? (value[index] >> (7 - (at & 7))) & 1 : 0);
+        number = (number << 1) | (value[(int) (at >> 3) - start] >> (7 - (at & 7))) & 1;
       }
       return wrap(number);
     }
 
-    void write(byte[] value, long number) {
+    void write(byte[] value, int start, long number) {
       for (long at = offset; at < offset + bits; at++) {
-        int index = (int) (at >> 3);
+        int index = (int) (at >> 3) - start;
         int mask = 0x80 >> (at & 7);
         boolean set = ((number >> (offset + bits - 1 - at)) & 1) != 0;
         value[index] = (byte) (set ? value[index] | mask : value[index] & ~mask);
@@ -79,8 +85,8 @@ final class BitfieldCommands {
       return action != Action.GET;
     }
 
-    RedisReply run(byte[] value) {
-      long old = field.read(value);
+    RedisReply run(byte[] value, int start) {
+      long old = field.read(value, start);
       if (!writes()) {
         return new RedisReply.Number(old);
       }
@@ -94,7 +100,7 @@ final class BitfieldCommands {
       if (!fits && overflow == Overflow.SAT) {
         result = saturatesUpward() ? field.max() : field.min();
       }
-      field.write(value, result);
+      field.write(value, start, result);
       return new RedisReply.Number(action == Action.SET ? old : result);
     }
 
@@ -111,31 +117,48 @@ final class BitfieldCommands {
   static RedisReply bitfield(CommandContext context, Arguments arguments) {
     Bytes name = arguments.key();
     List<Operation> operations = operations(context, arguments);
-    int length = 0;
+    int from = Integer.MAX_VALUE;
+    int to = 0;
     for (Operation operation : operations) {
       if (operation.writes()) {
         Field field = operation.field();
         BitmapCommands.requireOffset(
             field.offset() + field.bits() - 1, BitmapCommands.WRITABLE_BITS);
-        length = Math.max(length, field.endByte());
+        from = Math.min(from, field.firstByte());
+        to = Math.max(to, field.endByte());
       }
     }
-    StoredKey key = context.stored().key(name);
-    byte[] old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray();
-    MemoryMeter.useValue(length);
-    byte[] value = Arrays.copyOf(old, Math.max(old.length, length));
+    StoredKey key = context.stored().keyInPlace(name);
+    if (to == 0) {
+      return read(operations, key.found());
+    }
+    // With a field's width around the written bytes, each field is within it or apart from those.
+    int length = key.found().map(FoundKey::length).orElse(0);
+    int start = Math.max(0, from - Long.BYTES);
+    int end = to + Long.BYTES;
+    MemoryMeter.useValue(end - start);
+    if (LevelLimits.of(context.level()).chargesOnce()) {
+      context.account().copied(2L * (end - start));
+    }
+    byte[] old = FoundKey.padded(key.found(), start, end);
+    byte[] value = old.clone();
     List<RedisReply> replies = new ArrayList<>(operations.size());
     // As in Redis, a write counts even if a later one undoes it, and not if it has failed.
     boolean changed = false;
     for (Operation operation : operations) {
-      long before = operation.field().read(value);
-      RedisReply reply = operation.run(value);
+      Field field = operation.field();
+      if (field.firstByte() < start || field.endByte() > end) {
+        replies.add(read(operation, key.found()));
+        continue;
+      }
+      long before = field.read(value, start);
+      RedisReply reply = operation.run(value, start);
       boolean wrote = operation.writes() && !reply.equals(RedisReply.NIL);
-      changed |= wrote && (value.length > old.length || operation.field().read(value) != before);
+      changed |= wrote && (to > length || field.read(value, start) != before);
       replies.add(reply);
     }
-    if (!Arrays.equals(old, value)) {
-      key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
+    if (to > length || !Arrays.equals(old, value)) {
+      key.overwrite(from, Bytes.wrap(value).slice(from - start, to - start));
     }
     if (changed) {
       key.report(EventName.SETBIT);
@@ -149,15 +172,16 @@ final class BitfieldCommands {
     if (operations.stream().anyMatch(Operation::writes)) {
       throw RedisSyntaxException.of("BITFIELD_RO only supports the GET subcommand");
     }
-    return run(
-        operations,
-        context.found().key(key).map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray());
+    return read(operations, context.found().keyInPlace(key));
   }
 
-  private static RedisReply run(List<Operation> operations, byte[] value) {
-    List<RedisReply> replies = new ArrayList<>(operations.size());
-    operations.forEach(operation -> replies.add(operation.run(value)));
-    return new RedisReply.Array(replies);
+  private static RedisReply read(List<Operation> gets, Optional<FoundKey> key) {
+    return new RedisReply.Array(gets.stream().map(get -> read(get, key)).toList());
+  }
+
+  private static RedisReply read(Operation get, Optional<FoundKey> key) {
+    int start = get.field().firstByte();
+    return get.run(FoundKey.padded(key, start, get.field().endByte()), start);
   }
 
   private static List<Operation> operations(CommandContext context, Arguments arguments) {

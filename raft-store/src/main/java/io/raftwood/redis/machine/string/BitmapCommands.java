@@ -5,7 +5,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.StoredKey;
-import io.raftwood.memory.MemoryMeter;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -73,7 +73,7 @@ public final class BitmapCommands {
   private static RedisReply getBit(CommandContext context, Arguments arguments) {
     Bytes key = arguments.key();
     long offset = offset(arguments.any(), READABLE_BITS);
-    return bit(context.found().key(key).map(FoundKey::value).orElse(Bytes.EMPTY), offset);
+    return bit(byteAt(context.found().keyInPlace(key), offset), offset);
   }
 
   private static RedisReply setBit(CommandContext context, Arguments arguments) {
@@ -83,14 +83,16 @@ public final class BitmapCommands {
     if (bit != 0 && bit != 1) {
       throw RedisSyntaxException.of("bit is not an integer or out of range");
     }
-    StoredKey key = context.stored().key(name);
-    Bytes old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
+    StoredKey key = context.stored().keyInPlace(name);
     int index = (int) (offset / Byte.SIZE);
-    MemoryMeter.useValue(index);
-    byte[] value = Arrays.copyOf(old.unsafeArray(), Math.max(old.length(), index + 1));
-    value[index] = (byte) (bit == 1 ? value[index] | mask(offset) : value[index] & ~mask(offset));
-    key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
-    if (index >= old.length() || value[index] != old.unsafeArray()[index]) {
+    int old = byteAt(key.found(), offset);
+    int next = bit == 1 ? old | mask(offset) : old & ~mask(offset);
+    boolean changes = next != old || index >= key.found().map(FoundKey::length).orElse(0);
+    // Below that level, the key gets a new version in any case.
+    if (changes || context.level() < FeatureLevel.RELEASE_1_1) {
+      key.overwrite(index, Bytes.of(next));
+    }
+    if (changes) {
       key.report(EventName.SETBIT);
     }
     return bit(old, offset);
@@ -232,10 +234,14 @@ public final class BitmapCommands {
     return offset;
   }
 
-  private static RedisReply bit(Bytes value, long offset) {
-    long index = offset / Byte.SIZE;
-    boolean set = index < value.length() && (value.at((int) index) & mask(offset)) != 0;
-    return new RedisReply.Number(set ? 1 : 0);
+  /** The byte that has the bit at {@code offset}. */
+  private static int byteAt(Optional<FoundKey> key, long offset) {
+    int index = (int) (offset / Byte.SIZE);
+    return FoundKey.padded(key, index, index + 1)[0] & 0xff;
+  }
+
+  private static RedisReply bit(int itsByte, long offset) {
+    return new RedisReply.Number((itsByte & mask(offset)) == 0 ? 0 : 1);
   }
 
   private static int mask(long offset) {

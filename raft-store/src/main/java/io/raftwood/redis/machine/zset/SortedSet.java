@@ -153,6 +153,20 @@ public final class SortedSet {
     return taken(order.between(from.get(), to(selection.range()), backward, wanted), offset, limit);
   }
 
+  /** The members before and behind {@code range}, which has {@code count} of them, from 1. */
+  List<Scored> outside(MemberRange range, long count) {
+    long before =
+        range instanceof MemberRange.ByRank ranks
+            ? Ranks.of(ranks, object.size()).first()
+            : order.rank(from(range).orElseThrow());
+    long behind = object.size() - before - count;
+    List<Scored> members = taken(order.behind(0, false, before), 0, before);
+    if (behind > 0) {
+      members.addAll(taken(order.behind(before + count, false, behind), 0, behind));
+    }
+    return members;
+  }
+
   private List<Scored> taken(ScoredMembers rest, long offset, long limit) {
     List<Scored> taken = new ArrayList<>();
     try (rest) {

@@ -6,6 +6,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
@@ -25,6 +26,11 @@ import java.util.Optional;
 public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<RedisReply> {
   private static final ObjectType TYPE = ObjectType.SORTED_SET;
   private static final RedisReply NONE = new RedisReply.Number(0);
+
+  /**
+   * If more members are removed, and fewer stay, those are written anew and a purge does the rest.
+   */
+  private static final int REMOVED_IN_PLACE = 64;
 
   private static final RedisReply.Error NOT_A_NUMBER =
       RedisReply.Error.of("resulting score is not a number (NaN)");
@@ -109,12 +115,23 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   private RedisReply removeRange(StoredObject set, FoundObject found, MemberRange range) {
     SortedSet members = new SortedSet(found, names.workLimit());
     long count = members.count(range);
-    if (count == found.size()) {
+    long kept = found.size() - count;
+    boolean rewrites =
+        LevelLimits.of(names.context().level()).chargesOnce()
+            && count > REMOVED_IN_PLACE
+            && kept < count;
+    if (kept == 0) {
       set.report(removal(range));
       set.report(EventName.DEL);
       set.drop();
-    } else if (count > RedisLimits.KEYS_MAX || seemsTooLarge(members, range)) {
+    } else if (!names.workLimit().mayWrite(rewrites ? kept : count)
+        || seemsTooLarge(members, range)) {
       return LimitErrors.MEMBERS_CHANGED;
+    } else if (rewrites) {
+      List<Scored> others = members.outside(range, count);
+      set.empty();
+      others.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
+      set.save(removal(range));
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
       remove(set, members.members(all), removal(range));
@@ -211,7 +228,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
 
   /** Stores {@code members} as a sorted set, overwriting {@code to}. */
   public RedisReply store(Bytes to, List<Scored> members, EventName event) {
-    if (members.size() > RedisLimits.KEYS_MAX) {
+    if (!names.workLimit().mayWrite(members.size())) {
       return LimitErrors.MEMBERS_CHANGED;
     }
     if (members.isEmpty()) {

@@ -1,0 +1,43 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.kv.KvLimits;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
+import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
+
+/**
+ * What a node allows its Redis clients. Apply reads no setting, so log entries carry what it needs.
+ *
+ * @param mayFlush the databases that may be flushed
+ * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
+ * @param workMax the work limit of a script or transaction
+ * @param level the cluster's feature level: below 7, a node may be unable to decode these settings
+ */
+public record StorePolicy(
+    IntPredicate mayFlush, boolean dividesWrites, long workMax, IntSupplier level) {
+  public static final long DEFAULT_WORK_MAX = LevelLimits.RELEASE_1_1.transactionWork();
+
+  /** The defaults at the newest level, but for flushes. */
+  public static StorePolicy flushing(IntPredicate mayFlush) {
+    return new StorePolicy(mayFlush, false, DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
+  }
+
+  /** For {@link io.raftwood.redis.Invocation#flushable}. */
+  int flushable() {
+    int databases = 0;
+    for (int database = 0; database < KvLimits.DATABASES; database++) {
+      databases |= mayFlush.test(database) ? 1 << database : 0;
+    }
+    return isCarried() ? databases : 0;
+  }
+
+  /** For {@link io.raftwood.raft.transaction.Transaction#workMax}. */
+  long carriedWorkMax() {
+    return workMax != DEFAULT_WORK_MAX && isCarried() ? workMax : 0;
+  }
+
+  private boolean isCarried() {
+    return level.getAsInt() >= FeatureLevel.RELEASE_1_1;
+  }
+}
