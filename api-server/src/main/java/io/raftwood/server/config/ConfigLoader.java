@@ -13,8 +13,8 @@ import java.util.TreeMap;
  *
  * <p>A key that no setting has is an error, in the file, in a flag, and in a variable whose name
  * begins with a section's ({@code RAFTWOOD_HTTP_}) or resembles a setting's ({@code
- * RAFTWOOD_HTTPPORT}); other {@code RAFTWOOD_} variables belong to other programs and are left
- * alone.
+ * RAFTWOOD_HTTPPORT}) of release 1.0.0; other {@code RAFTWOOD_} variables belong to other programs
+ * and are left alone.
  */
 public final class ConfigLoader {
   private static final String MEMORY_LIMIT = "RAFTWOOD_MEMORY_LIMIT";
@@ -65,7 +65,7 @@ public final class ConfigLoader {
   }
 
   private void addEnvironment(Map<String, String> environment) {
-    VariableNames names = new VariableNames();
+    VariableNames names = new VariableNames(Settings.all());
     // Sorted, so that of several mistakes always the same one is reported.
     new TreeMap<>(environment)
         .forEach(

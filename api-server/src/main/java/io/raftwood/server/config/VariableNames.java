@@ -1,7 +1,10 @@
 package io.raftwood.server.config;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,13 +30,42 @@ final class VariableNames {
 
   private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.*");
 
-  /** Options of commands, whose variables are no mistyped settings. */
-  private static final Set<String> OPTIONS = Set.of("SENTINEL_PORT");
+  /**
+   * The settings of release 1.0.0. Only these make a variable a mistake, and none may be added: a
+   * node that started with some stray variable must still start after an upgrade.
+   */
+  private static final Set<String> GUARDED =
+      Set.of(
+          """
+          node.name node.data-dir node.warm-up insecure http.host http.port http.names
+          http.io-threads http.body-max http.bytes-in-flight-max http.connections-max
+          http.connections-per-address http.request-timeout http.stale-fallback-after http.plain
+          https.port https.client-certificates redis.port redis.tls-port redis.allow-flush
+          redis.redeliver redis.cross-group-writes tls.ca tls.certificate tls.key tls.between-nodes
+          tls.client-ca tls.server-certificate tls.server-key raft.host raft.port
+          raft.election-timeout raft.snapshot-interval raft.snapshot-log-margin raft.snapshot-rate
+          raft.in-flight-entries raft.queue-commands-max raft.queue-bytes-max raft.prefer-leader
+          raft.cli-rpc raft.time-step-max storage.block-cache storage.write-buffer storage.memtable
+          storage.background-threads storage.blob-files storage.flush-interval
+          storage.scrub-interval disk.alarm-free disk.min-free disk.quota cluster.name
+          cluster.initial-nodes cluster.data-groups cache.enabled cache.directory cache.allow-disk
+          cache.max-bytes watch.memory watch.event-memory watch.watchers-max watch.watchers-per-user
+          hustdb.strict hustdb.decode-val hustdb.public-pem hustdb.sync-lag-entries
+          hustdb.sync-lag-time auth.enabled auth.iterations auth.admin-password-file dt.autocreate
+          dt.leaf-max dt.inner-max log.level log.format log.file log.slow-requests
+          """
+              .split("\\s+", -1));
 
   private final Map<String, String> keys = new LinkedHashMap<>();
+  private final List<String> guarded = new ArrayList<>();
 
-  VariableNames() {
-    Settings.all().forEach(setting -> keys.put(setting.variable(), setting.key()));
+  VariableNames(List<Setting<?>> settings) {
+    for (Setting<?> setting : settings) {
+      keys.put(setting.variable(), setting.key());
+      if (GUARDED.contains(setting.key())) {
+        guarded.add(setting.variable());
+      }
+    }
   }
 
   /**
@@ -46,15 +78,14 @@ final class VariableNames {
       return Optional.empty();
     }
     String key = keys.get(variable);
-    if (key == null) {
-      Optional<String> meant = meant(variable);
-      if (meant.isPresent() || namesSection(variable)) {
-        throw new ConfigException(
-            "environment: unknown variable '"
-                + variable
-                + "'"
-                + meant.map(known -> "; did you mean '" + known + "'?").orElse(""));
-      }
+    if (key == null && (meant(variable, guarded).isPresent() || namesSection(variable))) {
+      throw new ConfigException(
+          "environment: unknown variable '"
+              + variable
+              + "'"
+              + meant(variable, keys.keySet())
+                  .map(known -> "; did you mean '" + known + "'?")
+                  .orElse(""));
     }
     return Optional.ofNullable(key);
   }
@@ -66,16 +97,16 @@ final class VariableNames {
   }
 
   private boolean namesSection(String variable) {
-    return keys.entrySet().stream()
-        .filter(known -> known.getValue().contains("."))
-        .map(known -> known.getKey().substring(0, PREFIX.length() + known.getValue().indexOf('.')))
+    return guarded.stream()
+        .filter(known -> keys.get(known).contains("."))
+        .map(known -> known.substring(0, PREFIX.length() + keys.get(known).indexOf('.')))
         .anyMatch(section -> variable.startsWith(section + "_"));
   }
 
-  private Optional<String> meant(String variable) {
+  private Optional<String> meant(String variable, Collection<String> among) {
     String wanted = letters(variable);
     int most = Math.min(DISTANCE_MAX, wanted.length() / LETTERS_FOR_ONE_WRONG);
-    return keys.keySet().stream()
+    return among.stream()
         .filter(
             known ->
                 KeySuggestion.distance(wanted, letters(known)) <= most
@@ -86,7 +117,7 @@ final class VariableNames {
   /** A single word such as FILE may be anything; DATA_DIR is node.data-dir. */
   private boolean lacksSection(String variable, String known) {
     String leaf = known.substring(PREFIX.length() + keys.get(known).indexOf('.') + 1);
-    return leaf.contains("_") && variable.equals(PREFIX + leaf) && !OPTIONS.contains(leaf);
+    return leaf.contains("_") && variable.equals(PREFIX + leaf);
   }
 
   private static String letters(String variable) {

@@ -3,12 +3,14 @@ package io.raftwood.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VariableNamesTest {
-  private final VariableNames names = new VariableNames();
+  private final VariableNames names = new VariableNames(Settings.all());
 
   @ParameterizedTest
   @CsvSource({
@@ -19,6 +21,7 @@ class VariableNamesTest {
     "DATA_DIR, NODE_DATA_DIR",
     "ELECTION_TIMEOUT, RAFT_ELECTION_TIMEOUT",
     "INSECUR, INSECURE",
+    "REDIS_MASTERNAME, REDIS_MASTER_NAME",
   })
   void whatResemblesASettingNamesIt(String given, String meant) {
     assertThatExceptionOfType(ConfigException.class)
@@ -26,6 +29,24 @@ class VariableNamesTest {
         .withMessage(
             "environment: unknown variable 'RAFTWOOD_%s'; did you mean 'RAFTWOOD_%s'?",
             given, meant);
+  }
+
+  /** Release 1.0.0 started with these. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"MASTER_NAME", "DRAIN_DELAY", "ANNOUNCE_HOST", "SENTINEL_PORT", "NODEDRAIN_DELAY"})
+  void whatResemblesOnlyALaterSettingIsLeftAlone(String given) {
+    assertThat(names.key("RAFTWOOD_" + given, "1")).isEmpty();
+  }
+
+  @Test
+  void aNewSettingInANewSectionMakesNoVariableAMistake() {
+    Setting<?> added = new Setting<>("trace.slow-only", SettingTypes.flag(), "false", "");
+    VariableNames later = new VariableNames(List.of(HttpConfig.PORT, added));
+    assertThat(later.key("RAFTWOOD_TRACE_SLOW_ONLY", "true")).contains("trace.slow-only");
+    for (String stray : List.of("SLOW_ONLY", "TRACE_ID", "TRACESLOWONLY")) {
+      assertThat(later.key("RAFTWOOD_" + stray, "1")).isEmpty();
+    }
   }
 
   @Test
