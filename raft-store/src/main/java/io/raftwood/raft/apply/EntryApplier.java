@@ -9,7 +9,6 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
-import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.Entry;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 
 /**
  * The deterministic kernel of a group: turns committed entries into changes of a batch. Equal
@@ -47,11 +45,6 @@ public final class EntryApplier {
 
   /** Longest result of a command, in bytes. */
   public static final int RESULT_BYTES_MAX = 65_536;
-
-  /**
-   * Most bytes of results of all transactions in one entry: every node has them in memory at once.
-   */
-  static final int TRANSACTION_RESULTS_BYTES_MAX = 16 << 20;
 
   /**
    * Most results forgotten by one entry beyond the number of its own commands: enough for the table
@@ -243,23 +236,24 @@ public final class EntryApplier {
     private final StorageBatch batch;
     private final Position start;
     private final EntryBudget budget = new EntryBudget();
+    private final StoredResults stored;
     private long revision;
     private int commands;
-    private int transactionResultBytes;
 
     Round(StorageBatch batch, Position start) {
       this.batch = batch;
       this.start = start;
+      this.stored = new StoredResults(idempotency, machines, batch, level, start.clockMillis());
       this.revision = start.revision();
     }
 
     Bytes apply(Command command) {
       if (command.slotEpoch() != ownership.epoch() && !TestFault.NO_SLOT_EPOCH.active()) {
         // The original of this retry may have been applied before the split.
-        return remembered(command).orElse(Committed.MOVED);
+        return stored.remembered(command).orElse(Committed.MOVED);
       }
       return command.family() == BundleCodec.FAMILY
-          ? remembered(command).orElseGet(() -> applyParts(command))
+          ? stored.remembered(command).orElseGet(() -> applyParts(command))
           : applyOne(command);
     }
 
@@ -271,40 +265,14 @@ public final class EntryApplier {
         results.add(applyOne(part));
       }
       Bytes result = BundleCodec.results(results);
-      boolean fits =
-          result.length() <= RetryKey.RESULT_BYTES_MAX || bundle.idempotencyKey().isEmpty();
-      remember(
-          bundle, fits ? result : replacingOwn(parts, results, part -> Committed.FORGOTTEN), false);
+      stored.rememberBundle(bundle, parts, results, result);
       return result;
-    }
-
-    /** Replaces the results of parts with keys of their own, which are stored under those. */
-    private Bytes replacingOwn(
-        List<Command> parts, List<Bytes> results, Function<Command, Bytes> replacement) {
-      List<Bytes> replaced = new ArrayList<>(results);
-      for (int i = 0; i < Math.min(parts.size(), results.size()); i++) {
-        if (parts.get(i).idempotencyKey().isPresent()) {
-          replaced.set(i, replacement.apply(parts.get(i)));
-        }
-      }
-      return BundleCodec.results(replaced);
-    }
-
-    private Bytes completed(Command bundle, Bytes stored) {
-      if (stored.equals(Committed.FORGOTTEN)) {
-        return stored;
-      }
-      List<Command> parts = BundleCodec.commands(bundle.payload());
-      List<Bytes> results = BundleCodec.parts(stored, BundleCodec.COMMANDS_MAX);
-      return results.contains(Committed.FORGOTTEN)
-          ? replacingOwn(parts, results, part -> remembered(part).orElse(Committed.FORGOTTEN))
-          : stored;
     }
 
     private Bytes applyOne(Command command) {
       commands++;
       long memory = MemoryMeter.mark();
-      Bytes result = remembered(command).orElseGet(() -> contained(command));
+      Bytes result = stored.remembered(command).orElseGet(() -> contained(command));
       MemoryMeter.reset(memory);
       MemoryMeter.keep(result.length());
       return result;
@@ -329,50 +297,9 @@ public final class EntryApplier {
         changes.dropBehind(reported);
         revision = before;
         containment.undone(start.index(), command.family(), e);
-        if (level >= RetryKey.PLAIN_LEVEL && retryKey(command).isPresent()) {
-          // Run again, it might succeed behind the commands that followed it.
-          remember(command, Committed.UNDONE, false);
-        }
+        stored.rememberUndone(command);
         return Committed.UNDONE;
       }
-    }
-
-    private Optional<Bytes> remembered(Command command) {
-      if (command.idempotencyKey().isEmpty() || TestFault.APPLY_TWICE.active()) {
-        return Optional.empty();
-      }
-      Optional<RetryKey> retryKey = retryKey(command);
-      if (retryKey.isPresent() && command.family() == BundleCodec.FAMILY) {
-        return retried(retryKey.get()).map(stored -> completed(command, stored));
-      }
-      if (retryKey.isPresent() && command.family() != Transaction.FAMILY) {
-        return retried(retryKey.get());
-      }
-      // A transaction's is an ordinary key if its first copy came before the level was raised.
-      return idempotency
-          .find(batch, command.family(), command.idempotencyKey().get(), start.clockMillis())
-          .or(() -> retryKey.flatMap(this::retried));
-    }
-
-    private Optional<RetryKey> retryKey(Command command) {
-      boolean counts =
-          switch (command.family()) {
-            case Transaction.FAMILY -> level >= RetryKey.LEVEL;
-            case BundleCodec.FAMILY -> true;
-            default -> machines.find(command.family()).filter(Machine::takesRetryKeys).isPresent();
-          };
-      return counts ? RetryKey.of(command.idempotencyKey()) : Optional.empty();
-    }
-
-    /** Bounds the size of stored results: after a failover, one entry can retry many entries. */
-    private Optional<Bytes> retried(RetryKey key) {
-      Optional<Bytes> known = idempotency.findRetried(batch, key, start.clockMillis());
-      int bytes = known.map(Bytes::length).orElse(0);
-      if (known.isPresent() && bytes > TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes) {
-        return Optional.of(Committed.FORGOTTEN);
-      }
-      transactionResultBytes += bytes;
-      return known;
     }
 
     private Bytes applyNew(Command command) {
@@ -391,23 +318,9 @@ public final class EntryApplier {
         String where = "entry " + start.index() + ", family " + family;
         throw new IllegalStateException(where + ": a result of " + result.length() + " bytes");
       }
-      remember(
+      stored.remember(
           command, result, level >= EntryBudget.LOOKUP_LEVEL && machine.get().isCrowded(result));
       return result;
-    }
-
-    private void remember(Command command, Bytes result, boolean crowded) {
-      if (command.idempotencyKey().isEmpty()) {
-        return;
-      }
-      Optional<RetryKey> retryKey = retryKey(command);
-      if (retryKey.isPresent()) {
-        // Also if crowded: it comes again under a new key, and no late copy may be applied then.
-        idempotency.storeRetried(batch, retryKey.get(), result, start.clockMillis());
-      } else if (!crowded) {
-        Bytes key = command.idempotencyKey().get();
-        idempotency.store(batch, command.family(), key, result, start.clockMillis());
-      }
     }
 
     private Bytes applyTransaction(Command command) {
@@ -415,13 +328,13 @@ public final class EntryApplier {
           new ApplyContext(batch, revision, start.clockMillis(), level, changes, budget, ownership);
       TransactionRun run = new TransactionRun(machines, context, changes);
       long reported = changes.mark();
-      int bytesMax = TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes;
+      int bytesMax = stored.bytesLeft();
       Transaction transaction = TransactionCodec.decode(command.payload());
       TransactionResult result = run.run(transaction, bytesMax);
       Bytes encoded = TransactionCodec.encode(result);
       if (result instanceof TransactionResult.Done) {
         revision = run.revision();
-        transactionResultBytes += encoded.length();
+        stored.charge(encoded.length());
       } else {
         changes.dropBehind(reported);
       }
@@ -429,7 +342,7 @@ public final class EntryApplier {
         budget.end();
       }
       if (transaction.writes()) {
-        remember(command, encoded, result instanceof TransactionResult.Crowded);
+        stored.remember(command, encoded, result instanceof TransactionResult.Crowded);
       }
       return encoded;
     }

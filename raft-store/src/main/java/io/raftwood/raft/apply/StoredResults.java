@@ -1,0 +1,142 @@
+package io.raftwood.raft.apply;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Committed;
+import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.TestFault;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.storage.StorageBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds and stores the results of one entry's commands by their idempotency and retry keys. */
+final class StoredResults {
+  /**
+   * Most bytes of results of all transactions in one entry: every node has them in memory at once.
+   */
+  private static final int TRANSACTION_RESULTS_BYTES_MAX = 16 << 20;
+
+  private final IdempotencyTable idempotency;
+  private final MachineTable machines;
+  private final StorageBatch batch;
+  private final int level;
+  private final long clockMillis;
+  private int bytesLeft = TRANSACTION_RESULTS_BYTES_MAX;
+
+  StoredResults(
+      IdempotencyTable idempotency,
+      MachineTable machines,
+      StorageBatch batch,
+      int level,
+      long clockMillis) {
+    this.idempotency = idempotency;
+    this.machines = machines;
+    this.batch = batch;
+    this.level = level;
+    this.clockMillis = clockMillis;
+  }
+
+  /** The result of an earlier copy of {@code command}, which must then not be applied. */
+  Optional<Bytes> remembered(Command command) {
+    if (command.idempotencyKey().isEmpty() || TestFault.APPLY_TWICE.active()) {
+      return Optional.empty();
+    }
+    Optional<RetryKey> retryKey = retryKey(command);
+    if (retryKey.isPresent() && command.family() == BundleCodec.FAMILY) {
+      return retried(retryKey.get()).map(stored -> completed(command, stored));
+    }
+    if (retryKey.isPresent() && command.family() != Transaction.FAMILY) {
+      return retried(retryKey.get());
+    }
+    // A transaction's is an ordinary key if its first copy came before the level was raised.
+    return idempotency
+        .find(batch, command.family(), command.idempotencyKey().get(), clockMillis)
+        .or(() -> retryKey.flatMap(this::retried));
+  }
+
+  /** Stores {@code result} if the command has a key. */
+  void remember(Command command, Bytes result, boolean crowded) {
+    if (command.idempotencyKey().isEmpty()) {
+      return;
+    }
+    Optional<RetryKey> retryKey = retryKey(command);
+    if (retryKey.isPresent()) {
+      // Also if crowded: it comes again under a new key, and no late copy may be applied then.
+      idempotency.storeRetried(batch, retryKey.get(), result, clockMillis);
+    } else if (!crowded) {
+      Bytes key = command.idempotencyKey().get();
+      idempotency.store(batch, command.family(), key, result, clockMillis);
+    }
+  }
+
+  void rememberBundle(Command bundle, List<Command> parts, List<Bytes> results, Bytes whole) {
+    boolean fits = whole.length() <= RetryKey.RESULT_BYTES_MAX || bundle.idempotencyKey().isEmpty();
+    remember(
+        bundle, fits ? whole : replacingOwn(parts, results, part -> Committed.FORGOTTEN), false);
+  }
+
+  void rememberUndone(Command command) {
+    if (level >= RetryKey.PLAIN_LEVEL && retryKey(command).isPresent()) {
+      // Run again, it might succeed behind the commands that followed it.
+      remember(command, Committed.UNDONE, false);
+    }
+  }
+
+  /** How many more bytes the entry's transactions and retries may yield. */
+  int bytesLeft() {
+    return bytesLeft;
+  }
+
+  void charge(int bytes) {
+    bytesLeft -= bytes;
+  }
+
+  private Optional<RetryKey> retryKey(Command command) {
+    boolean counts =
+        switch (command.family()) {
+          case Transaction.FAMILY -> level >= RetryKey.LEVEL;
+          case BundleCodec.FAMILY -> true;
+          default -> machines.find(command.family()).filter(Machine::takesRetryKeys).isPresent();
+        };
+    return counts ? RetryKey.of(command.idempotencyKey()) : Optional.empty();
+  }
+
+  /** Bounds the size of stored results: after a failover, one entry can retry many entries. */
+  private Optional<Bytes> retried(RetryKey key) {
+    Optional<Bytes> known = idempotency.findRetried(batch, key, clockMillis);
+    int bytes = known.map(Bytes::length).orElse(0);
+    if (known.isPresent() && bytes > bytesLeft) {
+      return Optional.of(Committed.FORGOTTEN);
+    }
+    charge(bytes);
+    return known;
+  }
+
+  /** Replaces the results of parts with keys of their own, which are stored under those. */
+  private static Bytes replacingOwn(
+      List<Command> parts, List<Bytes> results, Function<Command, Bytes> replacement) {
+    List<Bytes> replaced = new ArrayList<>(results);
+    for (int i = 0; i < Math.min(parts.size(), results.size()); i++) {
+      if (parts.get(i).idempotencyKey().isPresent()) {
+        replaced.set(i, replacement.apply(parts.get(i)));
+      }
+    }
+    return BundleCodec.results(replaced);
+  }
+
+  private Bytes completed(Command bundle, Bytes stored) {
+    if (stored.equals(Committed.FORGOTTEN)) {
+      return stored;
+    }
+    List<Command> parts = BundleCodec.commands(bundle.payload());
+    List<Bytes> results = BundleCodec.parts(stored, BundleCodec.COMMANDS_MAX);
+    return results.contains(Committed.FORGOTTEN)
+        ? replacingOwn(parts, results, part -> remembered(part).orElse(Committed.FORGOTTEN))
+        : stored;
+  }
+}
