@@ -11,7 +11,9 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageBatch;
@@ -52,18 +54,18 @@ class ReplicatedTreeStoreTest {
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(
-        int slot, int family, Bytes command, RequestOptions options) {
+        RoutingKey key, int family, Bytes command, RequestOptions options) {
       assertThat(family).isEqualTo(TreeMachine.FAMILY);
-      slots.add(slot);
+      slots.add(key.placement(SlotRule.WHOLE_NAME));
       revision++;
       return reply(machine.apply(new ApplyContext(batch, revision, 0), command));
     }
 
     @Override
     public CompletableFuture<Replicated<Bytes>> read(
-        int slot, Query query, RequestOptions options) {
+        RoutingKey key, Query query, RequestOptions options) {
       assertThat(query.family()).isEqualTo(TreeMachine.FAMILY);
-      slots.add(slot);
+      slots.add(key.placement(SlotRule.WHOLE_NAME));
       return reply(machine.query(new QueryContext(batch, 0), query.payload()));
     }
 

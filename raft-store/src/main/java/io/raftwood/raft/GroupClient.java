@@ -9,22 +9,21 @@ import java.util.concurrent.CompletableFuture;
  * routing}). Thread-safe; no method blocks. Futures fail with a {@link ReplicationException} only.
  */
 public interface GroupClient {
-  /** Executes an encoded command of {@code family} in the group that owns {@code slot}. */
+  /** Executes an encoded command of {@code family} in the group that owns {@code key}. */
   CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options);
+      RoutingKey key, int family, Bytes command, RequestOptions options);
 
-  /** Writes to the group of {@code key}. Without a cluster map, whole names are hashed. */
+  /** Writes to the group that owns {@code slot}, whatever the slot rule. */
   default CompletableFuture<Replicated<Bytes>> write(
-      RoutingKey key, int family, Bytes command, RequestOptions options) {
-    return write(key.placement(SlotRule.WHOLE_NAME), family, command, options);
+      int slot, int family, Bytes command, RequestOptions options) {
+    return write(rule -> slot, family, command, options);
   }
 
-  /** Evaluates a query in the group that owns {@code slot}. */
-  CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options);
-
   /** Evaluates a query in the group that owns {@code key}. */
-  default CompletableFuture<Replicated<Bytes>> read(
-      RoutingKey key, Query query, RequestOptions options) {
-    return read(key.placement(SlotRule.WHOLE_NAME), query, options);
+  CompletableFuture<Replicated<Bytes>> read(RoutingKey key, Query query, RequestOptions options);
+
+  /** Reads from the group that owns {@code slot}, whatever the slot rule. */
+  default CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+    return read(rule -> slot, query, options);
   }
 }

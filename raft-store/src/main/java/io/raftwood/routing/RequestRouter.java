@@ -76,13 +76,6 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options) {
-    Command proposal = new Command(family, options.idempotencyKey(), command);
-    return write(new Owner(locator, rule -> slot), proposal, options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
     Command proposal = new Command(family, options.idempotencyKey(), command);
     return write(new Owner(locator, key), proposal, options);
@@ -144,11 +137,6 @@ public final class RequestRouter implements GroupClient, Transactions {
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
         : new ReadAttempts(this, owner, query, options).run();
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
-    return read(new Owner(locator, rule -> slot), query, options);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.routing.RequestRouter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,13 +22,14 @@ public record CacheGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements GroupClient {
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options) {
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
     return router.write(
         this::group, new Command(family, options.idempotencyKey(), command), options);
   }
 
   @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
     return router.read(this::group, query, options);
   }
 

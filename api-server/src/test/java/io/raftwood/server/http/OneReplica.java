@@ -12,6 +12,8 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.EntryCodec;
@@ -77,23 +79,25 @@ final class OneReplica implements GroupClient, Transactions {
         new InMemoryRedis());
   }
 
-  private Supplier<Optional<String>> owner(int slot) {
+  private Supplier<Optional<String>> owner(RoutingKey key) {
+    int slot = key.placement(SlotRule.WHOLE_NAME);
     return () -> Optional.of(slot < secondGroupFrom ? "data-0" : "data-1");
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes payload, RequestOptions options) {
+      RoutingKey key, int family, Bytes payload, RequestOptions options) {
     Command command = new Command(family, options.idempotencyKey(), payload);
     return options.bundle().isPresent()
-        ? options.bundle().get().add(owner(slot), command, options)
+        ? options.bundle().get().add(owner(key), command, options)
         : apply(command);
   }
 
   @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
     if (options.bundle().isPresent()) {
-      return options.bundle().get().add(owner(slot), query, options);
+      return options.bundle().get().add(owner(key), query, options);
     }
     QueryResult response = state.query(query, ReadConsistency.LOCAL);
     return CompletableFuture.completedFuture(

@@ -9,6 +9,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -122,16 +123,16 @@ class MixedPipelineTest {
         new GroupClient() {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
-              int slot, int family, Bytes command, RequestOptions options) {
+              RoutingKey key, int family, Bytes command, RequestOptions options) {
             return family == RedisCommand.FAMILY
-                ? data.write(slot, family, command, options)
+                ? data.write(key, family, command, options)
                 : CompletableFuture.failedFuture(failure);
           }
 
           @Override
           public CompletableFuture<Replicated<Bytes>> read(
-              int slot, Query query, RequestOptions options) {
-            return data.read(slot, query, options);
+              RoutingKey key, Query query, RequestOptions options) {
+            return data.read(key, query, options);
           }
         };
     return new ReplicatedRedisStore(client, data, database -> false);

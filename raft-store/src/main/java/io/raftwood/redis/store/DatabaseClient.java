@@ -24,22 +24,11 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
 
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options) {
-    return write(rule -> slot, family, command, options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
     return database == 0
         ? client.write(key, family, command, options)
         : client.write(
             key, RedisCommand.FAMILY, DatabaseCodec.wrap(database, family, command), options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
-    return read(rule -> slot, query, options);
   }
 
   @Override

@@ -19,12 +19,6 @@ import java.util.concurrent.CompletableFuture;
 public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupClient {
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options) {
-    return write(rule -> slot, family, command, options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
     boolean plain = family != Transaction.FAMILY;
     if (options.idempotencyKey().isPresent() || plain && options.bundle().isPresent()) {
@@ -33,11 +27,6 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
     return keys.lend(
         plain ? RetryKey.PLAIN_LEVEL : RetryKey.LEVEL,
         retryKey -> client.write(key, family, command, options.withKey(retryKey)));
-  }
-
-  @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
-    return read(rule -> slot, query, options);
   }
 
   @Override

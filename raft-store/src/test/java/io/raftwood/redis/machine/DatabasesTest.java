@@ -25,6 +25,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -376,18 +377,18 @@ class DatabasesTest {
         new GroupClient() {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
-              int slot, int family, Bytes command, RequestOptions options) {
+              RoutingKey key, int family, Bytes command, RequestOptions options) {
             return gate.refusal(Command.of(family, command), 5)
                 .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-                .orElseGet(() -> redis.write(slot, family, command, options));
+                .orElseGet(() -> redis.write(key, family, command, options));
           }
 
           @Override
           public CompletableFuture<Replicated<Bytes>> read(
-              int slot, Query query, RequestOptions options) {
+              RoutingKey key, Query query, RequestOptions options) {
             return gate.refusal(query, 5)
                 .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-                .orElseGet(() -> redis.read(slot, query, options));
+                .orElseGet(() -> redis.read(key, query, options));
           }
         };
     call(0, "set k v");

@@ -11,7 +11,9 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,12 +57,13 @@ final class TwoGroups implements GroupClient, KvGroups, AutoCloseable {
 
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
-      int slot, int family, Bytes command, RequestOptions options) {
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
+    int slot = key.placement(SlotRule.WHOLE_NAME);
     InMemoryRedis group = groups.get(slot / HALF);
-    sent.add(() -> group.write(slot, family, command, options).join());
+    sent.add(() -> group.write(key, family, command, options).join());
     return loses.test(slot / HALF)
         ? CompletableFuture.failedFuture(new GroupUnavailableException("lost"))
-        : group.write(slot, family, command, options);
+        : group.write(key, family, command, options);
   }
 
   @Override
@@ -71,7 +74,8 @@ final class TwoGroups implements GroupClient, KvGroups, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
     throw new AssertionError("not used here");
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.redis.GenericCommand;
@@ -229,16 +230,16 @@ class FullDiskWorkersTest {
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(
-        int slot, int family, Bytes command, RequestOptions options) {
+        RoutingKey key, int family, Bytes command, RequestOptions options) {
       return gate.refusal(Command.of(family, command))
           .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-          .orElseGet(() -> redis.write(slot, family, command, options));
+          .orElseGet(() -> redis.write(key, family, command, options));
     }
 
     @Override
     public CompletableFuture<Replicated<Bytes>> read(
-        int slot, Query query, RequestOptions options) {
-      return redis.read(slot, query, options);
+        RoutingKey key, Query query, RequestOptions options) {
+      return redis.read(key, query, options);
     }
   }
 }

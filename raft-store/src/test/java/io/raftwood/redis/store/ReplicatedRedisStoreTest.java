@@ -14,6 +14,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
@@ -139,10 +140,10 @@ class ReplicatedRedisStoreTest {
 
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
-              int slot, int family, Bytes command, RequestOptions options) {
+              RoutingKey key, int family, Bytes command, RequestOptions options) {
             if (InvocationCodec.isInvocation(command)) {
               // It is about receipts, and deletes no key.
-              return redis.write(slot, family, command, options);
+              return redis.write(key, family, command, options);
             }
             if (!crowded.isEmpty()) {
               return CompletableFuture.completedFuture(
@@ -150,13 +151,13 @@ class ReplicatedRedisStoreTest {
             }
             return ++writes == 2
                 ? CompletableFuture.failedFuture(new GroupUnavailableException("no leader"))
-                : redis.write(slot, family, command, options);
+                : redis.write(key, family, command, options);
           }
 
           @Override
           public CompletableFuture<Replicated<Bytes>> read(
-              int slot, Query query, RequestOptions options) {
-            return redis.read(slot, query, options);
+              RoutingKey key, Query query, RequestOptions options) {
+            return redis.read(key, query, options);
           }
         };
     ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
@@ -178,15 +179,15 @@ class ReplicatedRedisStoreTest {
         new GroupClient() {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
-              int slot, int family, Bytes command, RequestOptions options) {
+              RoutingKey key, int family, Bytes command, RequestOptions options) {
             return crowded.isEmpty()
-                ? redis.write(slot, family, command, options)
+                ? redis.write(key, family, command, options)
                 : CompletableFuture.completedFuture(new Replicated<>(crowded.remove(), 1, false));
           }
 
           @Override
           public CompletableFuture<Replicated<Bytes>> read(
-              int slot, Query query, RequestOptions options) {
+              RoutingKey key, Query query, RequestOptions options) {
             throw new AssertionError("nobody reads");
           }
         };

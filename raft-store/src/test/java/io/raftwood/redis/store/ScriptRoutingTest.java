@@ -12,7 +12,9 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -105,20 +107,20 @@ class ScriptRoutingTest {
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(
-        int slot, int family, Bytes command, RequestOptions options) {
+        RoutingKey key, int family, Bytes command, RequestOptions options) {
       return gate.refusal(Command.of(family, command))
           .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-          .orElseGet(() -> owner(slot).write(slot, family, command, options));
+          .orElseGet(() -> owner(key).write(key, family, command, options));
     }
 
     @Override
     public CompletableFuture<Replicated<Bytes>> read(
-        int slot, Query query, RequestOptions options) {
-      return owner(slot).read(slot, query, options);
+        RoutingKey key, Query query, RequestOptions options) {
+      return owner(key).read(key, query, options);
     }
 
-    private InMemoryRedis owner(int slot) {
-      return groups.get(2 * slot / Slot.COUNT);
+    private InMemoryRedis owner(RoutingKey key) {
+      return groups.get(2 * key.placement(SlotRule.WHOLE_NAME) / Slot.COUNT);
     }
   }
 }
