@@ -29,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -187,25 +185,14 @@ final class NodeFailover {
   /** No build prefers a node that says it is warming up as a leader. */
   private void repelLeadership() {
     if (stopping) {
-      Bytes message = WarmingNodes.message(config.node().name());
-      for (NodeRecord other : node.cluster.nodes()) {
-        var unused =
-            node.runtime
-                .transport()
-                .call(other.raft(), PeerMessageKind.WARMING, message, HELLO_TIMEOUT);
-      }
+      WarmingNodes.tell(
+          config.node().name(), node.cluster.nodes(), node.runtime.transport(), HELLO_TIMEOUT);
     }
   }
 
   private long groupsLed(String name) {
     return dataGroups().stream()
-        .map(GroupRecord::name)
-        .map(
-            group ->
-                node.replicas
-                    .find(group)
-                    .flatMap(RaftGroup::leader)
-                    .or(() -> node.board.leaderOf(group)))
+        .map(group -> node.replicas.leaderOf(group.name(), node.board::leaderOf))
         .filter(Optional.of(name)::equals)
         .count();
   }
@@ -259,10 +246,7 @@ final class NodeFailover {
   /** Blocks until Sentinel names another master, if there can be one. */
   void awaitSuccessor(Deadline last) {
     handingOver = false;
-    Deadline end = Deadline.after(SUCCESSOR_AWAITED);
-    while (election.awaitsSuccessor() && !end.passed() && !last.passed()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-    }
+    Deadline.after(SUCCESSOR_AWAITED).await(() -> !election.awaitsSuccessor() || last.passed());
   }
 
   void close() {

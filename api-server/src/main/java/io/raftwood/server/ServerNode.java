@@ -41,7 +41,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,8 +65,6 @@ public final class ServerNode implements AutoCloseable {
 
   /** With {@link #DRAIN_TIME}, this leaves time to settle receipts before the process must end. */
   private static final Duration HANDOVER_TIME = Duration.ofSeconds(15);
-
-  private static final long POLL_NANOS = 10_000_000;
 
   private final NodeReplication node;
   private final WarmUp warmUp;
@@ -164,9 +161,7 @@ public final class ServerNode implements AutoCloseable {
     failover.beginStop();
     handover.run(last);
     Deadline moved = redis.awaitSuccessor(last);
-    while (!last.passed() && !(delay.passed() && moved.passed())) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    last.await(() -> delay.passed() && moved.passed());
     http.drain();
     // An election may have brought leadership back meanwhile.
     handover.run(last);

@@ -1,6 +1,8 @@
 package io.raftwood.raft;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The deadline of a request, on the monotonic clock.
@@ -8,6 +10,8 @@ import java.time.Duration;
  * @param nanoTime in the scale of {@link System#nanoTime}
  */
 public record Deadline(long nanoTime) {
+  private static final long POLL_NANOS = 5_000_000;
+
   public static Deadline after(Duration duration) {
     return new Deadline(System.nanoTime() + duration.toNanos());
   }
@@ -24,5 +28,16 @@ public record Deadline(long nanoTime) {
 
   public boolean passed() {
     return remainingNanos() <= 0;
+  }
+
+  /** Blocks, polling, until {@code done} holds; false if the deadline passes first. */
+  public boolean await(BooleanSupplier done) {
+    while (!done.getAsBoolean()) {
+      if (passed()) {
+        return false;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return true;
   }
 }

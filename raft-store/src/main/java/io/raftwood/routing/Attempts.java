@@ -248,12 +248,7 @@ abstract class Attempts {
   private void failOnNewLeader(CompletableFuture<?> sent, String group, String asked, long millis) {
     Runnable check =
         () -> {
-          Optional<String> leader =
-              router
-                  .replicas()
-                  .find(group)
-                  .flatMap(RaftGroup::leader)
-                  .or(() -> router.locator().leaderOf(group));
+          Optional<String> leader = router.replicas().leaderOf(group, router.locator()::leaderOf);
           if (leader.orElse(asked).equals(asked)) {
             failOnNewLeader(sent, group, asked, LONGEST_PAUSE_MILLIS);
           } else {

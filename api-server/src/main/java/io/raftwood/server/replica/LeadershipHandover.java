@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class LeadershipHandover {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
   private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final long POLL_NANOS = 5_000_000;
 
   /** Short enough for the stop to end in time; a warm-up mostly takes less. */
   private static final Duration SUCCESSOR_LIMIT = Duration.ofSeconds(10);
@@ -59,10 +57,10 @@ public final class LeadershipHandover {
   public void awaitSuccessors(boolean warm) {
     Deadline end = Deadline.after(SUCCESSOR_LIMIT);
     BooleanSupplier fit = () -> led().stream().allMatch(group -> hasFitSuccessor(group, warm));
-    if (!await(fit, Deadline.after(REPORT_TIME))) {
+    if (!Deadline.after(REPORT_TIME).await(fit)) {
       LOG.info(
           "waiting for another node to catch up and warm up, so that it can take over leadership");
-      await(fit, end);
+      end.await(fit);
     }
   }
 
@@ -87,9 +85,8 @@ public final class LeadershipHandover {
       successor(group, followers)
           .ifPresent(node -> transfers.add(handOver(group, node, followers.get(node))));
     }
-    await(
-        () -> last.passed() || transfers.stream().allMatch(BooleanSupplier::getAsBoolean),
-        Deadline.after(LIMIT));
+    Deadline.after(LIMIT)
+        .await(() -> last.passed() || transfers.stream().allMatch(BooleanSupplier::getAsBoolean));
   }
 
   /**
@@ -110,16 +107,6 @@ public final class LeadershipHandover {
             || successors.hasTakenOver(group.group(), term)
             || stopping.test(node)
             || !board.mayBeUp(node);
-  }
-
-  private static boolean await(BooleanSupplier done, Deadline end) {
-    while (!done.getAsBoolean()) {
-      if (end.passed()) {
-        return false;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    return true;
   }
 
   private List<JRaftGroup> led() {

@@ -6,7 +6,6 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
-import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,11 +66,7 @@ public final class WarmUpStatus {
   /** Tells all nodes while this one warms up. Older builds reject the message. */
   public void tell(PeerTransport transport) {
     if (warming.getAsBoolean()) {
-      for (NodeRecord node : nodes.get()) {
-        var unused =
-            transport.call(
-                node.raft(), PeerMessageKind.WARMING, WarmingNodes.message(self), TELL_TIME);
-      }
+      WarmingNodes.tell(self, nodes.get(), transport, TELL_TIME);
     }
   }
 

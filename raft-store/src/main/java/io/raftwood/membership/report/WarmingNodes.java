@@ -4,8 +4,12 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterFields;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
+import io.raftwood.peer.PeerTransport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +37,14 @@ public final class WarmingNodes implements PeerService {
   /** What the node called {@code node} sends while it warms up. */
   public static Bytes message(String node) {
     return new ByteWriter(2 + node.length()).u8(FORMAT).text(node).toBytes();
+  }
+
+  /** Sends the message of {@code self} to {@code nodes}; failures are ignored. */
+  public static void tell(
+      String self, List<NodeRecord> nodes, PeerTransport transport, Duration timeout) {
+    for (NodeRecord node : nodes) {
+      var unused = transport.call(node.raft(), PeerMessageKind.WARMING, message(self), timeout);
+    }
   }
 
   /** Whether {@code node} has said lately that it warms up. */

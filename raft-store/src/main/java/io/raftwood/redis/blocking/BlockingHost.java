@@ -80,7 +80,7 @@ public record BlockingHost(
 
   /** The leader of {@code group}, as far as this node knows. */
   Optional<String> leaderOf(String group) {
-    return replicas.find(group).flatMap(RaftGroup::leader).or(() -> locator.leaderOf(group));
+    return replicas.leaderOf(group, locator::leaderOf);
   }
 
   /** This node's replica of {@code group}, if it leads and can have blocking calls. */
