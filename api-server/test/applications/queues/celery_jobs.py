@@ -14,7 +14,12 @@ nodes = ";".join(f"sentinel://127.0.0.1:{port}/1" for port in os.environ["PORTS"
 app = Celery("jobs", broker=nodes, backend=nodes)
 sentinel = {"master_name": "mymaster", "sentinel_kwargs": {"socket_timeout": 0.5}}
 app.conf.update(
-    broker_transport_options={**sentinel, "socket_timeout": 6, "visibility_timeout": 10},
+    broker_transport_options={
+        **sentinel,
+        "socket_timeout": 6,
+        "retry_on_timeout": True,
+        "visibility_timeout": 10,
+    },
     result_backend_transport_options=sentinel,
     redis_socket_timeout=6,
     redis_retry_on_timeout=True,
