@@ -71,9 +71,8 @@ class RedisComparisonIT {
   private static final Pattern SEARCH = Pattern.compile("(?i)geo(radius|search).*");
   private static final RedisReply NONE = new RedisReply.Array(List.of());
 
-  /** They span groups; and Redis has other errors in scripts for subcommands of OBJECT. */
-  private static final Set<String> NOT_IN_SCRIPTS =
-      Set.of("keys", "scan", "dbsize", "randomkey", "flushdb", "flushall", "object");
+  /** Redis has other errors in scripts for subcommands of OBJECT. */
+  private static final Set<String> NOT_IN_SCRIPTS = Set.of("object");
 
   @TempDir Path directory;
   private boolean inScripts;

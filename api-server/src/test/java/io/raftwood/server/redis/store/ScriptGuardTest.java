@@ -32,21 +32,22 @@ class ScriptGuardTest {
       "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
 
   @Test
-  void aScriptThatHitALimitPausesForASecond() {
+  void aCallThatHitALimitPausesForASecond() {
     AtomicLong nanos = new AtomicLong();
     PrometheusRegistry registry = new PrometheusRegistry();
     RedisStore guard = new ScriptGuard(new InMemoryRedis(), nanos::get, registry);
     String script = "while ARGV[1] do end return 1";
 
     assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(LimitErrors.SCRIPT_STEPS);
-    assertThat(call(guard, "evalsha", LockScript.digest(Bytes.utf8(script)), "0"))
+    assertThat(call(guard, "evalsha", LockScript.digest(Bytes.utf8(script)), "0", "loop"))
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("TRYAGAIN"));
     assertThat(call(guard, "eval", "return 1", "0")).isEqualTo(new RedisReply.Number(1));
-    nanos.set(1_000_000_000);
     assertThat(call(guard, "eval", script, "0")).isEqualTo(new RedisReply.Number(1));
+    nanos.set(1_000_000_000);
+    assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(LimitErrors.SCRIPT_STEPS);
     assertThat(((CounterSnapshot) registry.scrape().get(0)).getDataPoints())
-        .filteredOn(point -> point.getValue() == 1)
+        .filteredOn(point -> point.getValue() == 2)
         .extracting(point -> point.getLabels().get("limit"))
         .containsExactly("steps");
   }

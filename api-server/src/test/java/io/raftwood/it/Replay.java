@@ -1,0 +1,108 @@
+package io.raftwood.it;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.PendingChanges;
+import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.apply.Containment;
+import io.raftwood.raft.apply.EntryApplier;
+import io.raftwood.raft.apply.Position;
+import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.StorageCursor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/** Applies a log, and describes each outcome. It uses only classes that release 1.0.0 has too. */
+final class Replay {
+  private static final int ENTRIES_PER_DIGEST = 500;
+
+  private final OverlayBatch rows = new OverlayBatch(new InMemoryTablet("empty"));
+  private final PendingChanges reported = new PendingChanges();
+  private final RedisMachine machine = new RedisMachine();
+  private final EntryApplier applier =
+      new EntryApplier(List.of(new KvMachine(), machine), reported, Containment.NONE);
+
+  private Replay() {}
+
+  /**
+   * Reads a file with an entry in Base64 on each line, and writes the outcomes to another. Prints
+   * which build does that.
+   */
+  public static void main(String[] files) throws IOException {
+    System.out.println(EntryApplier.class.getProtectionDomain().getCodeSource().getLocation());
+    Files.write(Path.of(files[1]), outcomes(Files.readAllLines(Path.of(files[0]))));
+  }
+
+  /** For each entry its work, result and events, and now and then a checksum of all rows. */
+  static List<String> outcomes(List<String> entries) {
+    Replay replay = new Replay();
+    List<String> outcomes = new ArrayList<>();
+    for (int index = 1; index <= entries.size(); index++) {
+      outcomes.add(
+          replay.apply(index, Bytes.wrap(Base64.getDecoder().decode(entries.get(index - 1)))));
+      if (index % ENTRIES_PER_DIGEST == 0 || index == entries.size()) {
+        outcomes.add("rows " + replay.checksum());
+      }
+    }
+    return outcomes;
+  }
+
+  private String apply(long index, Bytes entry) {
+    Command command = EntryCodec.decode(entry).commands().get(0);
+    long work = command.family() == KernelCommand.FAMILY ? 0 : work(command);
+    Bytes result = applier.apply(rows, index, 1, entry).results().get(0);
+    long changes = reported.mark();
+    reported.clear();
+    return "%d: work %d, result %s %d, changes %d"
+        .formatted(index, work, result, result.hashCode(), changes);
+  }
+
+  /** What the first step is charged, since a price shows in a result only at a limit. */
+  private long work(Command command) {
+    Transaction.Step step =
+        command.family() == Transaction.FAMILY
+            ? TransactionCodec.decode(command.payload()).then().get(0)
+            : new Transaction.Step(true, command.family(), command.payload());
+    if (!step.writes() || step.payload().length() > 1 << 16) {
+      return 0;
+    }
+    WorkAccount account = WorkAccount.of(Long.MAX_VALUE);
+    Position at = applier.position();
+    ApplyContext context =
+        new ApplyContext(
+            MeteredBatch.ofCommand(new OverlayBatch(rows), account),
+            at.revision() + 1,
+            at.clockMillis(),
+            FeatureLevel.RELEASE_1_0);
+    machine.applyWithin(context, step.payload(), () -> context);
+    return account.spent();
+  }
+
+  private long checksum() {
+    CRC32C checksum = new CRC32C();
+    try (StorageCursor all = rows.scan(new KeyRange(Bytes.EMPTY, Optional.empty()))) {
+      while (all.next()) {
+        checksum.update(all.key().unsafeArray());
+        checksum.update(all.value().unsafeArray());
+      }
+    }
+    return checksum.getValue();
+  }
+}

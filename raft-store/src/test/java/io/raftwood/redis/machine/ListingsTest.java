@@ -1,0 +1,243 @@
+package io.raftwood.redis.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.InMemoryShards;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Crossings;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.redis.store.StorePolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands on all keys of a database, in scripts and transactions. */
+class ListingsTest {
+  private static final long SEED = Long.getLong("raftwood.redis.seed", 71);
+  private static final String CALL = "return redis.pcall(unpack(ARGV))";
+  private static final RedisReply ONE = new RedisReply.Number(1);
+
+  private InMemoryRedis redis = new InMemoryRedis();
+  private RedisStore store = redis;
+
+  private static List<Bytes> words(String call) {
+    return Stream.of(call.split(" ", 0)).map(Bytes::utf8).toList();
+  }
+
+  private RedisReply execute(int database, RedisCommand command) {
+    return store.execute(InDatabase.of(database, command), TestOptions.INLINE).join().value();
+  }
+
+  private RedisReply eval(int database, String script, String arguments) {
+    List<Bytes> call = new ArrayList<>(List.of(Bytes.utf8("eval"), Bytes.utf8(script)));
+    call.addAll(words(("0 " + arguments).strip()));
+    return execute(database, CommandTable.parse(call).orElseThrow());
+  }
+
+  private RedisReply multi(String... calls) {
+    List<RedisCommand> parsed = new ArrayList<>();
+    for (String call : calls) {
+      RedisCommand command = CommandTable.parse(words(call)).orElseThrow();
+      parsed.add(
+          command instanceof RedisListing ? CommandTable.listingWithin(words(call), 0) : command);
+    }
+    return execute(0, new RedisTransaction(Map.of(), parsed));
+  }
+
+  private static List<RedisReply> parts(RedisReply reply) {
+    return ((RedisReply.Array) reply).replies();
+  }
+
+  private static List<String> texts(RedisReply reply) {
+    return parts(reply).stream().map(name -> ((RedisReply.Bulk) name).value().toUtf8()).toList();
+  }
+
+  /** Takes turns between a script and the plain command, which must share their cursors. */
+  private List<String> scanAll(int database, String options, SplittableRandom random) {
+    List<String> names = new ArrayList<>();
+    String cursor = "0";
+    do {
+      String call = "scan " + cursor + " count " + (1 + random.nextInt(30)) + options;
+      List<RedisReply> page =
+          parts(
+              random.nextBoolean()
+                  ? eval(database, CALL, call)
+                  : redis.callIn(database, words(call)));
+      cursor = ((RedisReply.Bulk) page.get(0)).value().toUtf8();
+      names.addAll(texts(page.get(1)));
+    } while (!cursor.equals("0"));
+    return names;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void theyFindWhatThePlainCommandsFind(int database) {
+    SplittableRandom random = new SplittableRandom(SEED);
+    List<String> writes =
+        List.of(
+            "set %s v",
+            "set %s " + "v".repeat(5000), "sadd %s m", "rpush %s e", "del %s", "pexpire %s 50");
+    for (int round = 0; round < 30; round++) {
+      for (int i = 0; i < 100; i++) {
+        String key = "" + "ab\u00ff".charAt(random.nextInt(3)) + random.nextInt(300);
+        redis.callIn(database, words(writes.get(random.nextInt(writes.size())).formatted(key)));
+      }
+      redis.pass(random.nextInt(60));
+      for (String pattern : List.of("*", "a*", "b1?", "*7", "\u00ff*", "a12", "c*")) {
+        List<String> expected = texts(redis.callIn(database, words("keys " + pattern)));
+        assertThat(texts(eval(database, CALL, "keys " + pattern)))
+            .as("seed " + SEED)
+            .containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(scanAll(database, " match " + pattern, random))
+            .as("seed " + SEED)
+            .containsExactlyInAnyOrderElementsOf(expected);
+      }
+      assertThat(scanAll(database, " type set", random))
+          .allMatch(
+              name ->
+                  redis
+                      .callIn(database, words("type " + name))
+                      .equals(new RedisReply.Status("set")));
+      assertThat(eval(database, CALL, "dbsize")).isEqualTo(redis.callIn(database, words("dbsize")));
+      assertThat(eval(database, "return redis.call('exists', redis.call('randomkey'))", ""))
+          .isEqualTo(ONE);
+    }
+    assertThat(redis.tablet().openReaders()).isZero();
+  }
+
+  @Test
+  void theySeeEarlierWritesOfTheirTransaction() {
+    redis.call("mset", "old", "1", "gone", "1");
+
+    List<RedisReply> replies =
+        parts(
+            multi(
+                "del gone",
+                "sadd new m",
+                "keys *",
+                "dbsize",
+                "flushdb",
+                "randomkey",
+                "set last 1"));
+
+    assertThat(texts(replies.get(2))).containsExactlyInAnyOrder("old", "new");
+    assertThat(replies.subList(3, 6))
+        .containsExactly(new RedisReply.Number(2), RedisReply.OK, RedisReply.NIL);
+    assertThat(texts(redis.call("keys", "*"))).containsExactly("last");
+  }
+
+  @Test
+  void aLiteralPrefixSkipsTheOtherNames() {
+    eval(
+        0,
+        "for i = 1, 30000 do redis.call('set', 'other' .. i, 1) redis.call('sadd', 's' .. i, 1) end",
+        "");
+    redis.call("set", "rare:1", "v");
+    long before = redis.tablet().bytesRead();
+    eval(0, CALL, "keys *:1");
+    long all = redis.tablet().bytesRead() - before;
+
+    assertThat(texts(eval(0, CALL, "keys rare:*"))).containsExactly("rare:1");
+
+    assertThat(redis.tablet().bytesRead() - before - all).isLessThan(all / 10);
+  }
+
+  @Test
+  void theyAreCharged() {
+    store =
+        new ReplicatedRedisStore(
+            redis,
+            redis,
+            new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST),
+            (name, span) -> {});
+    for (String call : List.of("keys *", "scan 0", "randomkey", "flushdb")) {
+      assertThat(eval(0, "for i = 1, 100 do redis.call(unpack(ARGV)) end", call))
+          .isEqualTo(RedisErrors.SCRIPT_WORK);
+    }
+  }
+
+  @Test
+  void theReceivingNodeDecidesWhatMayBeFlushed() {
+    store = new ReplicatedRedisStore(redis, redis, database -> database != 0);
+    redis.call("set", "k", "v");
+    redis.callIn(2, words("set k v"));
+
+    assertThat(eval(2, "redis.call('select', 0) " + CALL, "flushdb"))
+        .isEqualTo(RedisErrors.flushRefusal(0));
+    assertThat(eval(2, CALL, "flushall")).isEqualTo(RedisErrors.flushRefusal(0));
+    assertThat(parts(multi("flushdb"))).containsExactly(RedisErrors.flushRefusal(0));
+    assertThat(redis.callIn(2, words("dbsize"))).isEqualTo(ONE);
+
+    assertThat(eval(0, "redis.call('select', 2) " + CALL, "flushdb async"))
+        .isEqualTo(RedisReply.OK);
+    assertThat(redis.callIn(2, words("randomkey"))).isEqualTo(RedisReply.NIL);
+    assertThat(redis.call("dbsize")).isEqualTo(ONE);
+  }
+
+  @Test
+  void severalGroupsRefuseThemWhole() {
+    InMemoryShards shards = new InMemoryShards(SlotRule.WHOLE_NAME);
+    shards.split(512);
+    store =
+        new ReplicatedRedisStore(
+            shards,
+            shards,
+            new StorePolicy(
+                any -> true, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
+            (name, span) -> {});
+
+    for (String call : List.of("keys *", "scan 0", "dbsize", "randomkey", "flushdb", "flushall")) {
+      assertThat(eval(0, "redis.call('set', 'a', 1) " + CALL, call))
+          .isEqualTo(RedisErrors.SEVERAL_GROUPS);
+      assertThat(multi("set a 1", call)).isEqualTo(RedisErrors.SEVERAL_GROUPS);
+    }
+    assertThat(shards.call(0, "get", "a")).isEqualTo(RedisReply.NIL);
+  }
+
+  @Test
+  void theyCountAgainstEverySplit() {
+    Crossings crossings = new Crossings(() -> SlotRule.HASH_TAGS, () -> 0);
+    RedisMachine machine = new RedisMachine(crossings::count);
+    for (List<Bytes> call : List.of(words("dbsize"), words("eval_ro redis.call('keys','a') 0"))) {
+      GenericCommand command = (GenericCommand) CommandTable.listingWithin(call, 0);
+      machine.query(
+          new QueryContext(redis.tablet(), 0, FeatureLevel.NEWEST),
+          InvocationCodec.encode(command.invocation()));
+    }
+    for (int cut : List.of(1, 512, Slot.COUNT - 1)) {
+      assertThat(crossings.across(cut)).isEqualTo(Map.of("dbsize", 1L, "eval_ro", 1L));
+    }
+  }
+
+  @Test
+  void belowLevelSevenTheyAreNotAllowed() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
+    store = redis;
+    GenericCommand keys = (GenericCommand) CommandTable.listingWithin(words("keys *"), 0);
+
+    assertThat(eval(0, CALL, "keys *"))
+        .isEqualTo(RedisReply.Error.of("This Redis command is not allowed from script"));
+    assertThat(new RedisMachine().queryLevel(InvocationCodec.encode(keys.invocation())))
+        .isEqualTo(FeatureLevel.RELEASE_1_1);
+  }
+}
