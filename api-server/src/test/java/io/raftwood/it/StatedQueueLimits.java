@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class StatedQueueLimits {
   private static final int MANY = 100_000;
+  private static final int WRITTEN = 500_000;
   private static final int MILLION = 1_000_000;
   private static final int ELEMENT = 8_000_000;
   private static final String TOO_FAR = "nearer to an end";
@@ -46,7 +47,7 @@ final class StatedQueueLimits {
             () -> redis("LPOP", "job").after(redis("RPUSH", "job", text(ELEMENT)))),
         exact(
             "list elements of LPOP",
-            MANY,
+            WRITTEN,
             "smaller count",
             n -> call("LPOP pop " + n).after(numbers("pop", n))),
         between(
@@ -55,67 +56,63 @@ final class StatedQueueLimits {
             9,
             "smaller count",
             n -> call("LPOP pops 9").after(mibs("pops", n))),
-        exact(
-            "list elements of COPY",
-            MANY,
-            "elements to copy",
-            n -> call("COPY copied copy REPLACE").after(numbers("copied", n))),
         between(
+            "list elements of COPY",
+            250_000,
+            270_000,
+            "too many elements",
+            n -> call("COPY copied copy REPLACE").after(numbers("copied", n))),
+        exact(
             "list elements of LRANGE",
-            300_000,
-            350_000,
-            "exceeds 32 MiB",
+            MILLION,
+            "exceeds 1000000",
             n -> call("LRANGE million 1 " + n).after(numbers("million", n + 1))),
         between(
             "list bytes of LRANGE",
-            32,
-            35,
-            "exceeds 32 MiB",
+            40,
+            41,
+            "or 40 MiB",
             n -> call("LRANGE mibs 0 -1").after(mibs("mibs", n))),
-        exact(
-            "list elements of LPOS",
-            MILLION,
-            "reads more than",
-            n -> call("LPOS million none MAXLEN " + n).after(numbers("million", MILLION + 1))));
+        largest(
+            "list search of LPOS",
+            () -> call("LPOS million none").after(numbers("million", MILLION + 1))));
   }
 
   private static List<StatedLimit> listEdits() {
     return List.of(
-        exact(
-            "list elements searched in a long one",
-            MANY,
-            "are searched",
-            n ->
-                call("LINSERT million AFTER " + n + " new").after(numbers("million", MILLION + 1))),
+        largest(
+            "list search of LREM",
+            () -> call("LREM million 0 none").after(numbers("million", MILLION + 1))),
         exact(
             "list elements of LINSERT",
-            MANY,
+            WRITTEN,
             TOO_FAR,
             n -> call("LINSERT in%d AFTER %d new".formatted(n, n)).after(numbers("in" + n, 2 * n))),
         between(
             "list bytes of LINSERT",
-            32,
-            35,
+            47,
+            49,
             TOO_FAR,
             n ->
-                call("LINSERT in%d AFTER 40 new".formatted(n))
-                    .after(mibsAndNumbers("in" + n, n, 100))),
+                call("LINSERT in%d AFTER 50 new".formatted(n))
+                    .after(mibsAndNumbers("in" + n, n, 110))),
         exact(
             "list elements of LREM",
-            MANY,
+            WRITTEN,
             TOO_FAR,
             n -> call("LREM same 0 v").after(filled("same", n, STEP, "llen", "'rpush', key, 'v'"))),
         exact(
             "list elements of LTRIM",
-            MANY,
+            WRITTEN,
             "several steps",
             n -> call("LTRIM trim 0 " + (n - 1)).after(numbers("trim", 2 * n))),
         between(
             "list bytes of LTRIM",
-            32,
-            35,
+            47,
+            49,
             "several steps",
-            n -> call("LTRIM kept 0 " + (n - 1)).after(mibsAndNumbers("kept", n, n + MANY + 1))));
+            n ->
+                call("LTRIM kept 0 " + (n - 1)).after(mibsAndNumbers("kept", n, n + WRITTEN + 1))));
   }
 
   private static List<StatedLimit> streams() {
@@ -146,16 +143,15 @@ final class StatedQueueLimits {
             TOO_LONG,
             n -> call("XINFO STREAM wide FULL COUNT " + n).after(mibEntries("wide", n))),
         largest("stream XREAD", () -> call("XREAD STREAMS wide 0").after(mibEntries("wide", 41))),
-        exact(
+        between(
             "stream entries of COPY",
-            MANY,
-            "ERR",
+            200_000,
+            250_000,
+            "too many elements",
             n -> call("COPY source copy REPLACE").after(entries("source", n))),
-        exact(
-            "stream entries of XTRIM",
-            MILLION - 1,
-            "several steps",
-            n -> call("XTRIM trimmed MAXLEN " + n).after(entries("trimmed", 2 * n))));
+        largest(
+            "stream XTRIM",
+            () -> call("XTRIM trimmed MAXLEN " + MILLION).after(entries("trimmed", 2 * MILLION))));
   }
 
   private static List<StatedLimit> consumerGroups() {

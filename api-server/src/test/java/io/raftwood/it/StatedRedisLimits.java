@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class StatedRedisLimits {
   private static final int VALUE = 32 * MIB - 1;
   private static final int MANY = 100_000;
+  private static final int WRITTEN = 500_000;
   private static final String TOO_MUCH = "ERR nothing was done";
   private static final String TOO_LONG = "nothing was changed";
 
@@ -81,29 +82,35 @@ final class StatedRedisLimits {
         exact("redis elements of ZADD", MANY, "at most", n -> scores("scores", 0, n)),
         exact(
             "redis elements of SUNIONSTORE",
-            MANY,
+            WRITTEN,
             "ERR",
             n -> redis("SUNIONSTORE", "union", "part").after(members("part", n))),
         exact(
             "redis elements of ZREMRANGE",
-            MANY,
+            WRITTEN,
             "ERR",
             n ->
-                redis("ZREMRANGEBYSCORE", "cut", "1", "" + n)
-                    .after(scores("cut", 0, MANY), scores("cut", MANY, 3))),
-        between(
+                redis("ZREMRANGEBYSCORE", "cut" + n, "0", "(" + n)
+                    .after(steps(11, k -> scores("cut" + n, k * MANY, MANY)))),
+        exact(
+            "redis elements that ZREMRANGE keeps",
+            WRITTEN,
+            "ERR",
+            n ->
+                redis("ZREMRANGEBYSCORE", "kept" + n, "" + n, "inf")
+                    .after(steps(11, k -> scores("kept" + n, k * MANY, MANY)))),
+        exact(
             "redis elements returned",
-            300_000,
-            350_000,
-            "exceeds 32 MiB",
+            1_000_000,
+            "exceeds 1000000",
             n -> redis("SMEMBERS", "set").after(members("set", n))),
         between(
             "redis bytes returned",
-            16,
-            18,
-            "exceeds 32 MiB",
+            20,
+            21,
+            "or 40 MiB",
             n -> redis("SRANDMEMBER", "long", "-" + n).after(redis("SADD", "long", text(2 * MIB)))),
-        between("redis elements looked at", 9, 11, "ERR", StatedRedisLimits::intersection),
+        largest("redis elements looked at", () -> intersection(11)),
         between(
             "redis bytes of SPOP",
             MIB - 100,
@@ -119,7 +126,7 @@ final class StatedRedisLimits {
   }
 
   private static List<StatedLimit> transactions() {
-    String peek = "GETRANGE value 0 0\r\n";
+    String peek = "BITCOUNT value 0 0\r\n";
     String search = request("SSCAN", "none", "0", "MATCH", "[]".repeat(32 * KIB));
     return List.of(
         exact("multi calls", MANY, "at most", n -> multi(n, each(n, i -> "SET t" + i + " v\r\n"))),
@@ -145,20 +152,31 @@ final class StatedRedisLimits {
         largest("multi patterns", () -> multi(500, search.repeat(500))),
         between(
             "multi bytes read if it writes",
-            11,
-            13,
+            490,
+            520,
             TOO_MUCH,
             n -> multi(n + 1, "INCR n\r\n" + peek.repeat(n)).after(set("value", VALUE))),
         between(
             "multi bytes read",
-            31,
-            33,
+            490,
+            520,
             TOO_MUCH,
             n -> multi(n, peek.repeat(n)).after(set("value", VALUE))),
         between(
+            "multi rows",
+            950_000,
+            1_100_000,
+            "memory limit",
+            n ->
+                multi(
+                    n / 1000,
+                    each(
+                        n / 1000,
+                        k -> "SADD rows" + n + each(1000, i -> " " + (k * 1000 + i)) + "\r\n"))),
+        between(
             "multi bytes rewritten",
-            31,
-            34,
+            59,
+            61,
             TOO_MUCH,
             n -> multi(n, each(n, i -> "COPY mib c" + i + " REPLACE\r\n")).after(set("mib", MIB))));
   }
@@ -179,8 +197,8 @@ final class StatedRedisLimits {
                         n -> redis(eval, keep + " --" + n, "0", "" + n)),
                     between(
                         "script steps of " + eval,
-                        4_000_000,
-                        10_000_001,
+                        30_000_000,
+                        67_108_865,
                         "script",
                         n -> redis(eval, "for i = 1, " + n + " do end", "0"))))
         .toList();
@@ -206,20 +224,23 @@ final class StatedRedisLimits {
 
   private static List<StatedLimit> scriptCalls() {
     String calls = "local v = string.rep('x', 2^20) for i = 1, %%d do redis.call(%s) end";
-    String peek = calls.formatted("'getrange', 'value', 0, 0");
+    String peek = calls.formatted("'bitcount', 'value', 0, 0");
+    String rows =
+        "local v = string.rep('x', 60 * 2^20) for i = 1, %d do redis.call('set', i, 1) end";
     return List.of(
         between(
             "script arguments",
-            31,
-            33,
-            "size limit",
+            58,
+            61,
+            "memory limit",
             eval("EVAL", calls.formatted("'hset', 'fields', i, v"))),
         between(
             "script strings",
-            15,
-            17,
-            "size limit",
+            58,
+            61,
+            "memory limit",
             eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
+        between("script rows", 380_000, 450_000, "memory limit", eval("EVAL", rows)),
         between(
             "script messages",
             11,
@@ -228,9 +249,9 @@ final class StatedRedisLimits {
             eval("EVAL", calls.formatted("'publish', 'c', v"))),
         between(
             "script work of EVAL",
-            11,
-            13,
-            "size limit",
+            490,
+            520,
+            "work limit",
             n -> eval("EVAL", peek).apply(n).after(set("value", VALUE))),
         between(
             "script work of EVAL_RO",
@@ -240,7 +261,6 @@ final class StatedRedisLimits {
             n -> eval("EVAL_RO", peek).apply(n).after(set("value", VALUE))));
   }
 
-  /** The size becomes part of the text: a node rejects a script that has just exceeded a limit. */
   private static IntFunction<Probe> eval(String command, String format) {
     return n -> redis(command, format.formatted(n), "0");
   }
