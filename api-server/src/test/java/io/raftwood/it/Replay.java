@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class Replay {
     long changes = reported.mark();
     reported.clear();
     return "%d: work %d, result %s %d, changes %d"
-        .formatted(index, work, result, result.hashCode(), changes);
+        .formatted(index, work, result, Arrays.hashCode(result.unsafeArray()), changes);
   }
 
   /** What the first step is charged, since a price shows in a result only at a limit. */

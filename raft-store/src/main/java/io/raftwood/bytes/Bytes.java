@@ -1,6 +1,9 @@
 package io.raftwood.bytes;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
@@ -18,6 +21,10 @@ import java.util.Optional;
 public final class Bytes implements Comparable<Bytes> {
   /** The empty byte string. */
   public static final Bytes EMPTY = new Bytes(new byte[0]);
+
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
   private final byte[] array;
 
@@ -167,10 +174,35 @@ public final class Bytes implements Comparable<Bytes> {
   public int hashCode() {
     int known = hash;
     if (known == 0) {
-      known = Arrays.hashCode(array);
+      known = hash(array);
       hash = known;
     }
     return known;
+  }
+
+  /**
+   * A hash of all bits. {@link Arrays#hashCode} will not do: among keys with a binary counter, such
+   * as the same field of many hashes, eight or more share each code.
+   */
+  private static int hash(byte[] bytes) {
+    long hash = bytes.length;
+    int at = 0;
+    while (at + Long.BYTES <= bytes.length) {
+      hash = mix(hash) ^ (long) LONG.get(bytes, at);
+      at += Long.BYTES;
+    }
+    long tail = 0;
+    while (at < bytes.length) {
+      tail = tail << Byte.SIZE | bytes[at++] & 0xff;
+    }
+    return (int) mix(mix(mix(hash) ^ tail));
+  }
+
+  /**
+   * Folds the 128-bit product with an odd constant, so that each bit affects those on both sides.
+   */
+  private static long mix(long bits) {
+    return bits * GOLDEN_RATIO ^ Math.multiplyHigh(bits, GOLDEN_RATIO);
   }
 
   /** Hexadecimal, cut after 32 bytes. */

@@ -17,9 +17,6 @@ import java.util.Optional;
 final class PackedRow {
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
-  private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
   private static final int VALUE_LENGTH_AT = Integer.BYTES;
 
@@ -102,31 +99,5 @@ final class PackedRow {
       sum += array[i];
     }
     return sum;
-  }
-
-  /**
-   * A hash of all bits. {@link Bytes#hashCode} will not do: among keys with a binary counter, such
-   * as the same field of many hashes, eight or more share each code.
-   */
-  static int hash(Bytes key) {
-    byte[] bytes = key.unsafeArray();
-    long hash = bytes.length;
-    int at = 0;
-    while (at + Long.BYTES <= bytes.length) {
-      hash = mix(hash) ^ (long) LONG.get(bytes, at);
-      at += Long.BYTES;
-    }
-    long tail = 0;
-    while (at < bytes.length) {
-      tail = tail << Byte.SIZE | bytes[at++] & 0xff;
-    }
-    return (int) mix(mix(mix(hash) ^ tail));
-  }
-
-  /**
-   * Folds the 128-bit product with an odd constant, so that each bit affects those on both sides.
-   */
-  private static long mix(long bits) {
-    return bits * GOLDEN_RATIO ^ Math.multiplyHigh(bits, GOLDEN_RATIO);
   }
 }

@@ -103,7 +103,7 @@ final class RangeCache {
   }
 
   private static int versionAt(Bytes object) {
-    return PackedRow.hash(object) & OBJECT_VERSIONS - 1;
+    return object.hashCode() & OBJECT_VERSIONS - 1;
   }
 
   /**
@@ -127,7 +127,7 @@ final class RangeCache {
     if (kept.isPresent()) {
       return kept.get();
     }
-    boolean again = missedBefore(PackedRow.hash(key) + Long.hashCode(walk.version()));
+    boolean again = missedBefore(key.hashCode() + Long.hashCode(walk.version()));
     // A small object is kept at its first read, as a row is.
     StorageCursor cursor =
         again || few && walk.ofObject()

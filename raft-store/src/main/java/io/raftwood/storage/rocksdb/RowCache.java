@@ -46,13 +46,13 @@ final class RowCache {
 
   /** The row under {@code key} of {@code owner}, from here or from {@code source}. */
   <E extends Exception> Optional<Bytes> get(long owner, Bytes key, Source<E> source) throws E {
-    int hash = PackedRow.hash(key);
+    int hash = key.hashCode();
     return ring(hash).get(place(hash), owner, key, source);
   }
 
   /** The value under {@code key} of {@code owner}, if it is here. */
   Optional<Bytes> peek(long owner, Bytes key) {
-    int hash = PackedRow.hash(key);
+    int hash = key.hashCode();
     return ring(hash).peek(place(hash), owner, key);
   }
 
@@ -63,7 +63,7 @@ final class RowCache {
    */
   void prefetch(List<Bytes> keys) {
     int[] hashes = new int[keys.size()];
-    Arrays.setAll(hashes, i -> PackedRow.hash(keys.get(i)));
+    Arrays.setAll(hashes, i -> keys.get(i).hashCode());
     int[] starts = new int[hashes.length];
     for (int i = 0; i < hashes.length; i++) {
       starts[i] = ring(hashes[i]).start(place(hashes[i]));
@@ -77,7 +77,7 @@ final class RowCache {
 
   /** Takes note of a change that {@code owner}'s store has. */
   void changed(long owner, Bytes key, Optional<Bytes> value) {
-    int hash = PackedRow.hash(key);
+    int hash = key.hashCode();
     ring(hash).put(place(hash), owner, key, value);
   }
 

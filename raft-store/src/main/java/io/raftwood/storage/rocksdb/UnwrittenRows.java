@@ -113,11 +113,11 @@ final class UnwrittenRows implements ChangedRows {
     long[] present = places;
     int sum = 0;
     for (Bytes key : keys) {
-      sum += (int) present[PackedRow.hash(key) & present.length - 1];
+      sum += (int) present[key.hashCode() & present.length - 1];
     }
     List<Bytes> missing = new ArrayList<>();
     for (Bytes key : keys) {
-      int hash = PackedRow.hash(key);
+      int hash = key.hashCode();
       long entry = (long) PLACE.getAcquire(present, hash & present.length - 1);
       if (entry != 0 && (int) (entry >>> Integer.SIZE) == hash) {
         int at = (int) entry - 1;
@@ -142,7 +142,7 @@ final class UnwrittenRows implements ChangedRows {
    *     with all others since {@link #isDue} was asked
    */
   void change(Bytes key, Optional<Bytes> value) {
-    int hash = PackedRow.hash(key);
+    int hash = key.hashCode();
     long[] present = places;
     int place = place(present, hash, key);
     int at = (int) present[place] - 1;
@@ -205,7 +205,7 @@ final class UnwrittenRows implements ChangedRows {
 
   private int start(Bytes key) {
     long[] present = places;
-    return (int) (long) PLACE.getAcquire(present, place(present, PackedRow.hash(key), key)) - 1;
+    return (int) (long) PLACE.getAcquire(present, place(present, key.hashCode(), key)) - 1;
   }
 
   /** The place that has the row under {@code key}, or the free one that it would get. */

@@ -155,22 +155,28 @@ public final class ListEdits {
    */
   private List<Bytes> without(List<Long> removed, FoundList list, ListEnd end, long count) {
     List<Bytes> kept = new ArrayList<>();
-    long known = end == searchedFrom ? Math.min(count, passed.size()) : 0;
-    // A search from the other end may have passed the inner elements.
-    long unknownEnd = end == searchedFrom ? count : Math.min(count, list.size() - passed.size());
-    try (FoundList.Walk walk = list.walk(end, known, unknownEnd - known)) {
-      for (long i = 0; i < count; i++) {
+    // RocksDB reads backward many times as slowly. Below that level, the order decides a refusal.
+    ListEnd from = limits.chargesOnce() ? LEFT : end;
+    long first = end == from ? 0 : list.size() - count;
+    long unread = searchedFrom == from ? Math.max(first, passed.size()) : first;
+    long unreadEnd =
+        Math.min(first + count, list.size() - (searchedFrom == from ? 0 : passed.size()));
+    try (FoundList.Walk walk = list.walk(from, unread, Math.max(0, unreadEnd - unread))) {
+      for (long i = first; i < first + count; i++) {
+        long opposite = list.size() - 1 - i;
         Bytes value =
-            i >= known && walk.next()
+            i >= unread && walk.next()
                 ? walk.value()
-                : passed.get((int) (end == searchedFrom ? i : list.size() - 1 - i));
-        boolean stays =
-            Collections.binarySearch(removed, end == LEFT ? i : list.size() - 1 - i) < 0;
+                : passed.get((int) (searchedFrom == from ? i : opposite));
+        boolean stays = Collections.binarySearch(removed, from == LEFT ? i : opposite) < 0;
         workLimit.take(stays ? value : Bytes.EMPTY);
         if (stays) {
           kept.add(value);
         }
       }
+    }
+    if (end != from) {
+      Collections.reverse(kept);
     }
     return kept;
   }
