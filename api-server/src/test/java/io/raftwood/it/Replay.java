@@ -68,7 +68,8 @@ final class Replay {
   private String apply(long index, Bytes entry) {
     Command command = EntryCodec.decode(entry).commands().get(0);
     long work = command.family() == KernelCommand.FAMILY ? 0 : work(command);
-    Bytes result = applier.apply(rows, index, 1, entry).results().get(0);
+    Bytes result =
+        applier.apply(rows, index, 1, entry).results().stream().reduce(Bytes::concat).orElseThrow();
     long changes = reported.mark();
     reported.clear();
     return "%d: work %d, result %s %d, changes %d"

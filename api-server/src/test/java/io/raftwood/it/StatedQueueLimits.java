@@ -59,7 +59,7 @@ final class StatedQueueLimits {
         between(
             "list elements of COPY",
             250_000,
-            270_000,
+            300_000,
             "too many elements",
             n -> call("COPY copied copy REPLACE").after(numbers("copied", n))),
         exact(
@@ -90,12 +90,12 @@ final class StatedQueueLimits {
             n -> call("LINSERT in%d AFTER %d new".formatted(n, n)).after(numbers("in" + n, 2 * n))),
         between(
             "list bytes of LINSERT",
-            47,
-            49,
+            32,
+            35,
             TOO_FAR,
             n ->
-                call("LINSERT in%d AFTER 50 new".formatted(n))
-                    .after(mibsAndNumbers("in" + n, n, 110))),
+                call("LINSERT in%d AFTER 40 new".formatted(n))
+                    .after(mibsAndNumbers("in" + n, n, 100))),
         exact(
             "list elements of LREM",
             WRITTEN,
@@ -108,8 +108,8 @@ final class StatedQueueLimits {
             n -> call("LTRIM trim 0 " + (n - 1)).after(numbers("trim", 2 * n))),
         between(
             "list bytes of LTRIM",
-            47,
-            49,
+            32,
+            35,
             "several steps",
             n ->
                 call("LTRIM kept 0 " + (n - 1)).after(mibsAndNumbers("kept", n, n + WRITTEN + 1))));
@@ -146,7 +146,7 @@ final class StatedQueueLimits {
         between(
             "stream entries of COPY",
             200_000,
-            250_000,
+            300_000,
             "too many elements",
             n -> call("COPY source copy REPLACE").after(entries("source", n))),
         largest(

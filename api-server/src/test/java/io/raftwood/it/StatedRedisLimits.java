@@ -162,21 +162,13 @@ final class StatedRedisLimits {
             520,
             TOO_MUCH,
             n -> multi(n, peek.repeat(n)).after(set("value", VALUE))),
-        between(
+        largest(
             "multi rows",
-            950_000,
-            1_100_000,
-            "memory limit",
-            n ->
-                multi(
-                    n / 1000,
-                    each(
-                        n / 1000,
-                        k -> "SADD rows" + n + each(1000, i -> " " + (k * 1000 + i)) + "\r\n"))),
+            () -> multi(1000, each(1000, k -> "RPUSH rows" + each(1000, i -> " " + i) + "\r\n"))),
         between(
             "multi bytes rewritten",
-            59,
-            61,
+            58,
+            66,
             TOO_MUCH,
             n -> multi(n, each(n, i -> "COPY mib c" + i + " REPLACE\r\n")).after(set("mib", MIB))));
   }
@@ -225,22 +217,21 @@ final class StatedRedisLimits {
   private static List<StatedLimit> scriptCalls() {
     String calls = "local v = string.rep('x', 2^20) for i = 1, %%d do redis.call(%s) end";
     String peek = calls.formatted("'bitcount', 'value', 0, 0");
-    String rows =
-        "local v = string.rep('x', 60 * 2^20) for i = 1, %d do redis.call('set', i, 1) end";
+    String rows = "for i = 1, %d do redis.call('set', i, 1) end";
     return List.of(
         between(
             "script arguments",
             58,
-            61,
+            66,
             "memory limit",
             eval("EVAL", calls.formatted("'hset', 'fields', i, v"))),
         between(
             "script strings",
             58,
-            61,
+            66,
             "memory limit",
             eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
-        between("script rows", 380_000, 450_000, "memory limit", eval("EVAL", rows)),
+        between("script rows", 330_000, 450_000, "memory limit", eval("EVAL", rows)),
         between(
             "script messages",
             11,

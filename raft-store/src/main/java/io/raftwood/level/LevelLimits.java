@@ -24,7 +24,7 @@ public record LevelLimits(
 
   /** The memory fits a slot of the smallest heap, so it is the same for every node. */
   public static final LevelLimits RELEASE_1_1 =
-      new LevelLimits(2L << 30, 240L << 20, 500_000, Long.MAX_VALUE, 16, true);
+      new LevelLimits(2L << 30, 256L << 20, 500_000, Long.MAX_VALUE, 16, true);
 
   public static LevelLimits of(int level) {
     return level < FeatureLevel.RELEASE_1_1 ? RELEASE_1_0 : RELEASE_1_1;

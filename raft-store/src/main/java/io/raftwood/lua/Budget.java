@@ -14,6 +14,7 @@ public final class Budget {
   private static final int RESERVE_STEP_BYTES = 16 << 10;
   private static final int SCANNED_BYTES_PER_STEP = 64;
   private static final int MOVED_VALUES_PER_STEP = 16;
+  private static final int CONVERTED_PER_STEP = 4;
   private static final int FRACTION_STEPS = 16;
 
   /** The allocations between two censuses, while little or nearly all of the memory is live. */
@@ -29,6 +30,7 @@ public final class Budget {
   private long reserved;
   private long censusAt = Long.MAX_VALUE;
   private long permanentBytes;
+  private long unchargedCharacters;
 
   public Budget(long maxSteps, long maxBytes) {
     this.maxSteps = maxSteps;
@@ -110,6 +112,18 @@ public final class Budget {
   /** Charges for comparing or searching {@code length} bytes. */
   public void scan(long length) {
     step(length / SCANNED_BYTES_PER_STEP);
+  }
+
+  /**
+   * Charges for going through {@code length} characters one by one. Without garbage collection the
+   * limit of memory bounds that, and it is free.
+   */
+  public void convert(long length) {
+    if (censusAt != Long.MAX_VALUE) {
+      unchargedCharacters += length;
+      step(unchargedCharacters / CONVERTED_PER_STEP);
+      unchargedCharacters %= CONVERTED_PER_STEP;
+    }
   }
 
   /** Charges for copying or skipping {@code values} values. */

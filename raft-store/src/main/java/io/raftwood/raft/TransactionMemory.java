@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a transaction holds in memory, by fixed prices, so that every replica refuses at the same
@@ -14,18 +15,30 @@ public final class TransactionMemory {
   /** With the most that a byte of a script takes once it is compiled, this is 16 MiB. */
   private static final int SHARED_BYTES_MAX = 256 << 10;
 
+  private static final int FORMER_CALL_BYTES_MAX = 35 << 20;
+
   private final long limit;
+  private final BooleanSupplier beyondFormerLimits;
   private final Map<Bytes, Object> shared = new HashMap<>();
   private long sharedBytes;
   private long changed;
   private long script;
   private long call;
 
-  TransactionMemory(long limit) {
+  /**
+   * The limit spares a transaction that feature level 6 accepts, whose memory the size of a request
+   * bounds: until it is {@code beyondFormerLimits}, or has a longer reply than that level allows.
+   */
+  public TransactionMemory(long limit, BooleanSupplier beyondFormerLimits) {
     this.limit = limit;
+    this.beyondFormerLimits = beyondFormerLimits;
   }
 
-  /** Sets the size of all rows that have been changed. */
+  static TransactionMemory unlimited() {
+    return new TransactionMemory(Long.MAX_VALUE, () -> false);
+  }
+
+  /** Sets the size of its rows, and of the changes that it has reported. */
   public void changed(long bytes) {
     changed = bytes;
     check();
@@ -70,7 +83,8 @@ public final class TransactionMemory {
   }
 
   private void check() {
-    if (changed + script + call > limit) {
+    if (changed + script + call > limit
+        && (call > FORMER_CALL_BYTES_MAX || beyondFormerLimits.getAsBoolean())) {
       throw new WorkAccount.ExceededException(true);
     }
   }

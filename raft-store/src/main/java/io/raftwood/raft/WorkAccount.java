@@ -1,7 +1,6 @@
 package io.raftwood.raft;
 
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.level.LevelLimits;
 
 /**
  * The work budget of one command, query or transaction, in bytes read; a row and a step of a
@@ -30,7 +29,9 @@ public final class WorkAccount {
   private static final int ROW_BYTES = 256;
 
   private static final int REMOVED_ROW_BYTES = 128;
-  private static final int STEP_BYTES = 4;
+
+  /** The cost of one of {@link #steps}. */
+  public static final int STEP_BYTES = 4;
 
   /** The cost of reading a row that the transaction has in memory. */
   private static final int CACHED_ROW_BYTES = 32;
@@ -61,24 +62,24 @@ public final class WorkAccount {
     }
   }
 
-  private WorkAccount(long limit, long memoryLimit, boolean legacy) {
-    this.memory = new TransactionMemory(memoryLimit);
+  private WorkAccount(long limit, TransactionMemory memory, boolean legacy) {
+    this.memory = memory;
     this.limit = limit;
     this.legacy = legacy;
   }
 
   public static WorkAccount of(long limit) {
-    return of(limit, Long.MAX_VALUE);
+    return of(limit, TransactionMemory.unlimited());
   }
 
   /** An account that also limits the memory. */
-  public static WorkAccount of(long limit, long memoryLimit) {
-    return new WorkAccount(limit, memoryLimit, false);
+  public static WorkAccount of(long limit, TransactionMemory memory) {
+    return new WorkAccount(limit, memory, false);
   }
 
   /** An account for a write below {@link #LEVEL}: keys and patterns are free. */
   public static WorkAccount legacy(long limit) {
-    return new WorkAccount(limit, Long.MAX_VALUE, true);
+    return new WorkAccount(limit, TransactionMemory.unlimited(), true);
   }
 
   /**
@@ -95,13 +96,13 @@ public final class WorkAccount {
   }
 
   /** Charges a row that the transaction has read or written before, beside copying it. */
-  public void cachedRow() {
-    charge(CACHED_ROW_BYTES);
+  public void cachedRow(int keyBytes) {
+    charge(Math.max(CACHED_ROW_BYTES, keyBytes));
   }
 
   /** Charges a row that is put or deleted, beside copying it. */
-  public void writtenRow() {
-    charge(WRITTEN_ROW_BYTES);
+  public void writtenRow(int keyBytes) {
+    charge(Math.max(WRITTEN_ROW_BYTES, keyBytes));
   }
 
   /** Charges a copy within memory. */
@@ -112,11 +113,6 @@ public final class WorkAccount {
   /** Charges rows that a scan has stepped over because the same transaction removed them. */
   public void removedRows(long rows) {
     charge(rows * REMOVED_ROW_BYTES);
-  }
-
-  /** Charges steps of a script. */
-  public void scriptSteps(long steps, LevelLimits limits) {
-    charge(legacy ? 0 : steps * limits.scriptStepWork());
   }
 
   /** Charges steps of a pattern. */

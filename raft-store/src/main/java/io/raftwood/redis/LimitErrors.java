@@ -106,7 +106,7 @@ public final class LimitErrors {
   public static final Error SCRIPT_SIZE =
       error(
           "ERR",
-          "the script exceeded a size limit (if it writes: a reply of 8 MiB, 12 MiB of messages),"
+          "the script exceeded a size limit (such as 8 MiB for the reply if it writes),"
               + " nothing was changed: do less in each call",
           "the script reads, writes or returns too much at once, nothing was changed");
 
@@ -127,7 +127,7 @@ public final class LimitErrors {
   private LimitErrors() {}
 
   static String tooMany(String verb, String advice) {
-    return ("the command %s too many elements (500000 at most, fewer if they are long), nothing"
+    return ("the command %s too many elements (at most 500000, and 32 MiB), nothing"
             + " was changed: %s")
         .formatted(verb, advice);
   }

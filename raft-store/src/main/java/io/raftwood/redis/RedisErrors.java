@@ -62,7 +62,7 @@ public final class RedisErrors {
   /** A script has used up the memory of its transaction. */
   public static final Error SCRIPT_ROWS =
       Error.of(
-          "the script exceeded the memory limit of 240 MiB, about a million changed rows, nothing"
+          "the script exceeded the memory limit of 256 MiB, about 750000 changed rows, nothing"
               + " was changed: do less in each call");
 
   /** A script has allocated all that it may. */

@@ -101,6 +101,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     private long copiedBytes;
     private long changedBytes;
     private long undoBytes;
+    private long cachedBytes;
 
     /** How many rows deleted in the batch its cursors have skipped. */
     public long removedPassed() {
@@ -115,6 +116,11 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     /** The bytes of the keys and values that were written. */
     public long copiedBytes() {
       return copiedBytes;
+    }
+
+    /** The heap size of the rows that were kept when they were read. */
+    public long cachedBytes() {
+      return cachedBytes;
     }
 
     /** The heap size of the changed rows, and of their values at the savepoint. */
@@ -207,7 +213,8 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   /** The heap size of a changed row, including the copy at commit, which cannot wait for memory. */
   private static long heapBytes(Bytes key, Optional<Bytes> value) {
-    return ROW_OVERHEAD + 2 * MemoryMeter.footprint(key.length() + (long) length(value));
+    long bytes = key.length() + (long) length(value);
+    return ROW_OVERHEAD + MemoryMeter.footprint(bytes) + bytes;
   }
 
   @Override
@@ -295,6 +302,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     long heap = small ? bytes : MemoryMeter.footprint(bytes);
     if (small ? bytesKept < ALL_KEPT_BYTES_MAX : heap <= largeBytesLeft) {
       MemoryMeter.keep(heap);
+      usage.cachedBytes += heap;
       bytesKept += small ? heap : 0;
       largeBytesLeft -= small ? 0 : heap;
       rows.put(key, new Row(key, found));

@@ -82,6 +82,14 @@ class CensusTest {
     assertEndsAt(LimitExceededException.Limit.STEPS, "while true do local s = mib() end");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cjson.encode(s)", "string.format('%q', s)", "s:upper()", "s:reverse()"})
+  void workOnEachCharacterIsCharged(String call) {
+    Budget budget = budget();
+    Programs.run(MIB + "local s = mib() return #" + call, budget);
+    assertThat(budget.steps()).isGreaterThanOrEqualTo(1 << 18);
+  }
+
   @Test
   void theCountsAreFixed() {
     Budget budget = budget();

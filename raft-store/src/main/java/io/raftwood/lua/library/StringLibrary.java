@@ -79,6 +79,7 @@ final class StringLibrary {
   private static String map(Arguments args, IntUnaryOperator mapping) {
     String string = args.string(1);
     args.budget().allocateString(string.length());
+    args.budget().convert(string.length());
     byte[] bytes = Values.bytes(string);
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) mapping.applyAsInt(bytes[i]);
@@ -96,6 +97,7 @@ final class StringLibrary {
   private static Object reverse(Arguments args) {
     String string = args.string(1);
     args.budget().allocateString(string.length());
+    args.budget().convert(string.length());
     return new StringBuilder(string).reverse().toString();
   }
 }

@@ -15,6 +15,7 @@ final class TextBuffer {
   /** Appends the low eight bits. */
   TextBuffer append(int b) {
     budget.allocate(2);
+    budget.convert(1);
     text.append((char) (b & 0xff));
     return this;
   }

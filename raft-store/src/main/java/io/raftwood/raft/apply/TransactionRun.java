@@ -6,6 +6,7 @@ import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.TransactionMemory;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
@@ -127,13 +128,12 @@ final class TransactionRun {
   private WorkAccount account(Transaction transaction) {
     boolean carried = transaction.workMax() > 0 && limits.chargesOnce();
     long work = carried ? transaction.workMax() : limits.transactionWork();
+    TransactionMemory memory =
+        new TransactionMemory(limits.transactionMemory(), budget::isOverdrawn);
     if (!transaction.writes()) {
-      return WorkAccount.of(
-          Math.max(work, WorkAccount.READ_TRANSACTION_MAX), limits.transactionMemory());
+      return WorkAccount.of(Math.max(work, WorkAccount.READ_TRANSACTION_MAX), memory);
     }
-    return level < WorkAccount.LEVEL
-        ? WorkAccount.legacy(work)
-        : WorkAccount.of(work, limits.transactionMemory());
+    return level < WorkAccount.LEVEL ? WorkAccount.legacy(work) : WorkAccount.of(work, memory);
   }
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {

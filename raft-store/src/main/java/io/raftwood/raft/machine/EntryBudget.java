@@ -29,6 +29,7 @@ public final class EntryBudget {
 
   private final Set<Bytes> lookedUp = new HashSet<>();
   private boolean suspended;
+  private long ignored;
   private long left = BYTES_MAX;
   private long messageBytesLeft = MESSAGE_BYTES_MAX;
   private long workLeft = WORK_MAX;
@@ -38,11 +39,18 @@ public final class EntryBudget {
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
     left -= suspended ? 0 : bytes;
+    ignored += bytes;
   }
 
   /** Ignores {@link #take} during a transaction that has a memory limit of its own. */
   public void suspend() {
     suspended = true;
+    ignored = 0;
+  }
+
+  /** Whether more has been ignored since {@link #suspend} than a whole budget has. */
+  public boolean isOverdrawn() {
+    return ignored > BYTES_MAX;
   }
 
   /**

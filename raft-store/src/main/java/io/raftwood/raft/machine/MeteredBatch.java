@@ -15,6 +15,8 @@ import java.util.Optional;
  * it, or charges the {@link EntryBudget}.
  */
 public final class MeteredBatch extends MeteredView implements StorageBatch {
+  private static final long REPORTED_BYTES_MAX = 64 << 20;
+
   private final StorageBatch batch;
   private final Own own;
 
@@ -69,10 +71,10 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     Optional<Bytes> found = batch.get(key);
     int length = found.isPresent() ? found.get().length() : 0;
     if (own.chargesOnce && own.usage.cacheHits() > hits) {
-      long copied = key.length() + (copies ? length : 0L);
-      account().cachedRow();
+      long copied = copies ? length : 0;
+      account().cachedRow(key.length());
       account().copied(copied);
-      MemoryMeter.use(2 * copied);
+      MemoryMeter.use(2 * (key.length() + copied));
     } else {
       charge(key.length(), length);
     }
@@ -84,8 +86,8 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     long removed = own.usage.removedPassed() - own.removedCharged;
     if (removed > 0) {
       own.removedCharged += removed;
-      account().removedRows(removed);
     }
+    account().removedRows(removed);
     super.charge(keyBytes, valueBytes);
   }
 
@@ -93,14 +95,14 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   public void put(Bytes key, Bytes value) {
     long copied = own.usage.copiedBytes();
     batch.put(key, value);
-    chargeWrite(copied);
+    chargeWrite(key, copied);
   }
 
   @Override
   public Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
     long copied = own.usage.copiedBytes();
     Bytes next = batch.overwrite(key, value, offset, part);
-    chargeWrite(copied);
+    chargeWrite(key, copied);
     return next;
   }
 
@@ -108,15 +110,21 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   public void delete(Bytes key) {
     long copied = own.usage.copiedBytes();
     batch.delete(key);
-    chargeWrite(copied);
+    chargeWrite(key, copied);
   }
 
-  private void chargeWrite(long copiedBefore) {
+  private void chargeWrite(Bytes key, long copiedBefore) {
     if (own.chargesOnce) {
-      account().writtenRow();
+      account().writtenRow(key.length());
       account().copied(own.usage.copiedBytes() - copiedBefore);
-      account().memory().changed(own.usage.heapBytes());
+      chargeMemory();
     }
+  }
+
+  /** What is written is also reported, to watchers and as events, until their buffers are full. */
+  private void chargeMemory() {
+    long reported = Math.min(own.usage.copiedBytes(), REPORTED_BYTES_MAX);
+    account().memory().changed(own.usage.heapBytes() + own.usage.cachedBytes() + reported);
   }
 
   @Override
@@ -124,7 +132,7 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     Runnable rollBack = batch.savepoint();
     return () -> {
       rollBack.run();
-      account().memory().changed(own.usage.heapBytes());
+      chargeMemory();
     };
   }
 

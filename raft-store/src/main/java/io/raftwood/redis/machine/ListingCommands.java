@@ -36,6 +36,8 @@ final class ListingCommands {
   /** The work of going on to the next slot, beside copying the prefix. */
   private static final int SLOT_STEPS = 8;
 
+  private static final int DELETED_OVERHEAD = 200;
+
   /** The sample size from which {@code RANDOMKEY} chooses. */
   private static final int CHOICE = 100;
 
@@ -179,6 +181,8 @@ final class ListingCommands {
           Bytes.EMPTY,
           0,
           name -> {
+            // Not carried by the request, like the arguments of a script's DEL.
+            writer.context().budget().take(DELETED_OVERHEAD + (long) name.length());
             writer.delete(new RedisWrite.Delete(List.of(name), true));
             return true;
           });

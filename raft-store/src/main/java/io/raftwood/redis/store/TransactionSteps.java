@@ -46,8 +46,8 @@ record TransactionSteps(StorePolicy policy) {
 
   static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
-          "nothing was done: the transaction exceeds a size limit (if it writes: 8 MiB of"
-              + " replies, 12 MiB of messages); split it into several transactions");
+          "nothing was done: the transaction exceeds a size limit (such as 8 MiB of"
+              + " replies if it writes); split it into several transactions");
 
   private static final RedisReply TOO_MUCH_WORK =
       RedisReply.Error.of(
@@ -56,7 +56,7 @@ record TransactionSteps(StorePolicy policy) {
 
   private static final RedisReply TOO_MUCH_MEMORY =
       RedisReply.Error.of(
-          "nothing was done: the transaction exceeds the memory limit of 240 MiB, about a million"
+          "nothing was done: the transaction exceeds the memory limit of 256 MiB, about 750000"
               + " changed rows; split it into several transactions");
 
   /** One command that replies with a value, which may be longer than a plain result. */

@@ -32,9 +32,11 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What applications do after a backlog fits the limits, and costs what it is charged. */
+@Tag("compute")
 class BacklogLimitsTest {
   private static final long SEED = Long.getLong("raftwood.redis.seed", 71);
   private static final long SMALL_WORK_MAX = 16 << 20;
@@ -243,6 +245,21 @@ class BacklogLimitsTest {
       assertThat(List.of(call("ttl z"), call("ttl n"), call("ttl l"))).containsOnly(number(100));
       call("del z n l");
     }
+  }
+
+  @Test
+  void aRangeIsRemovedInPlaceIfTheFewThatStayAreLarge() {
+    eval("for i = 1, 100 do redis.call('zadd', 'z', 1, i) end");
+    for (int i = 0; i < 40; i++) {
+      redis.call("zadd", "z", "2", i + "m".repeat(1 << 20));
+    }
+    assertThat(call("zremrangebyscore z 1 1")).isEqualTo(number(100));
+  }
+
+  @Test
+  void theRowsThatARequestCarriesAreNotHeldAgainstIt() {
+    String elements = " e".repeat(99_000);
+    assertThat(multi(11, i -> "rpush l" + elements)).isInstanceOf(RedisReply.Array.class);
   }
 
   @Test

@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on all keys of a database, in scripts and transactions. */
+@Tag("compute")
 class ListingsTest {
   private static final long SEED = Long.getLong("raftwood.redis.seed", 71);
   private static final String CALL = "return redis.pcall(unpack(ARGV))";

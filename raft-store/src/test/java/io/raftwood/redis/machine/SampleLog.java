@@ -58,6 +58,12 @@ public final class SampleLog {
       return redis.pcall('lrange', 'list', 0, -1)[7]
       local p = string.rep('x', 1e6) for i = 1, 40 do redis.call('hset', 'fields', i, p) end""";
 
+  private static final String RUNAWAY =
+      """
+      for i = 1, %d do redis.call('getbit', 'large', 0) end
+      for i = 1, 60 do local x = string.rep('a', 1000000) end
+      while true do end""";
+
   private final InMemoryRedis redis;
   private final RedisStore store;
   private final List<Bytes> entries = new ArrayList<>();
@@ -120,6 +126,18 @@ public final class SampleLog {
     for (int calls : List.of(30, 40, 500)) {
       transaction(Collections.nCopies(calls, words("append", "large", "x")));
       transaction(Collections.nCopies(calls, words("eval", commented, "0")));
+    }
+    // What a refused script was charged decides whether the next one in its entry runs.
+    for (int reads : List.of(130, 195)) {
+      send(words("eval", RUNAWAY.formatted(reads), "0"));
+      send(words("eval", "return redis.call('incr', 'behind')", "0"));
+      List<Bytes> last = entries.subList(entries.size() - 2, entries.size());
+      Bytes both =
+          EntryCodec.encode(
+              redis.clockMillis(),
+              last.stream().map(entry -> EntryCodec.decode(entry).commands().get(0)).toList());
+      last.clear();
+      entries.add(both);
     }
   }
 

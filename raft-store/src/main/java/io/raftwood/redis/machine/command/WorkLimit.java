@@ -49,13 +49,12 @@ public final class WorkLimit {
   private final LevelLimits limits;
   private RedisReply.Error tooLong = LimitErrors.OBJECT_REPLY;
   private long looksLeft;
-  private long elementsLeft = Long.MAX_VALUE;
   private long bytesLeft = BYTES;
-
-  /** An element counts as so many times its length, plus the overhead. */
-  private int copies = 1;
-
   private int overhead = RedisLimits.REPLY_OVERHEAD;
+  private long elementsLeft = Long.MAX_VALUE;
+
+  /** What the elements may take on the heap once they are written. */
+  private long memoryLeft = Long.MAX_VALUE;
 
   private WorkLimit(boolean brief, EntryBudget budget, StorageView view, int level) {
     this.account = ((MeteredView) view).account();
@@ -83,9 +82,8 @@ public final class WorkLimit {
   public static WorkLimit of(ApplyContext context) {
     WorkLimit limit = new WorkLimit(false, context.budget(), context.batch(), context.level());
     if (limit.limits.chargesOnce()) {
-      limit.bytesLeft = limit.limits.transactionMemory();
-      limit.copies = WRITTEN_COPIES;
-      limit.overhead = WRITTEN_OVERHEAD;
+      limit.memoryLeft = limit.limits.transactionMemory();
+      limit.overhead = 0;
       limit.tooLong = RedisErrors.ELEMENTS_WRITTEN;
     }
     return limit;
@@ -139,8 +137,9 @@ public final class WorkLimit {
     // A reply can repeat one row many times.
     MemoryMeter.use((long) value.length() + RedisLimits.REPLY_OVERHEAD);
     account.memory().holdForCall((long) value.length() + RedisLimits.REPLY_OVERHEAD);
-    bytesLeft -= (long) copies * value.length() + overhead;
-    if (bytesLeft < 0 || --elementsLeft < 0) {
+    bytesLeft -= value.length() + overhead;
+    memoryLeft -= (long) WRITTEN_COPIES * value.length() + WRITTEN_OVERHEAD;
+    if (bytesLeft < 0 || memoryLeft < 0 || --elementsLeft < 0) {
       throw new RefusedException(brief ? RedisErrors.LONG : tooLong);
     }
   }

@@ -6,6 +6,7 @@ import io.raftwood.lua.Budget;
 import io.raftwood.lua.LimitExceededException;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.TransactionMemory;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
@@ -139,8 +140,12 @@ public final class ScriptingCommands {
     } catch (ReplyTooLongException e) {
       throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.SCRIPT_SIZE);
     } finally {
-      context.account().scriptSteps(budget.steps(), limits);
-      context.account().steps(budget.bytes() / ALLOCATED_BYTES_PER_WORK);
+      // One charge: if it exceeds the limit, the entry's budget still has to get all of it.
+      context
+          .account()
+          .steps(
+              budget.steps() * limits.scriptStepWork() / WorkAccount.STEP_BYTES
+                  + budget.bytes() / ALLOCATED_BYTES_PER_WORK);
     }
   }
 
@@ -157,8 +162,8 @@ public final class ScriptingCommands {
     }
     return budget.reserving(
         bytes -> {
-          context.account().memory().holdForScript(bytes);
           // The collector rounds a large string up, to twice its size at most.
+          context.account().memory().holdForScript(2 * bytes);
           MemoryMeter.use(2 * bytes);
         });
   }
@@ -191,13 +196,13 @@ public final class ScriptingCommands {
    * Compiling is charged whether or not this node's cache has the result, once in a transaction.
    */
   private static Script compile(CommandContext context, Bytes sha, Bytes text) {
-    context.account().steps(WORK_PER_RUN);
     TransactionMemory memory = context.account().memory();
     Optional<Script> shared = memory.shared(sha, Script.class);
+    long compiled = shared.isPresent() ? 0 : text.length();
+    context.account().steps(WORK_PER_RUN + compiled * WORK_PER_SOURCE_BYTE);
     if (shared.isPresent()) {
       return shared.get();
     }
-    context.account().steps((long) text.length() * WORK_PER_SOURCE_BYTE);
     Script script = COMPILED.compile(sha, text);
     if (LevelLimits.of(context.level()).chargesOnce() && memory.share(sha, script, text.length())) {
       MemoryMeter.keep(script.chunk().heapBytes());

@@ -153,18 +153,35 @@ public final class SortedSet {
     return taken(order.between(from.get(), to(selection.range()), backward, wanted), offset, limit);
   }
 
-  /** The members before and behind {@code range}, which has {@code count} of them, from 1. */
-  List<Scored> outside(MemberRange range, long count) {
+  /**
+   * The members before and behind {@code range}, which has {@code count} of them, from 1; empty if
+   * they have more than {@code bytesMax}.
+   */
+  Optional<List<Scored>> outside(MemberRange range, long count, long bytesMax) {
     long before =
         range instanceof MemberRange.ByRank ranks
             ? Ranks.of(ranks, object.size()).first()
             : order.rank(from(range).orElseThrow());
-    long behind = object.size() - before - count;
-    List<Scored> members = taken(order.behind(0, false, before), 0, before);
-    if (behind > 0) {
-      members.addAll(taken(order.behind(before + count, false, behind), 0, behind));
+    List<Scored> members = new ArrayList<>();
+    long bytes = 0;
+    for (Ranks side :
+        List.of(new Ranks(0, before - 1), new Ranks(before + count, object.size() - 1))) {
+      if (side.count() == 0) {
+        continue;
+      }
+      try (ScoredMembers walk = order.behind(side.first(), false, side.count())) {
+        for (long left = side.count(); left > 0 && walk.next(); left--) {
+          Bytes member = walk.member();
+          bytes += member.length();
+          if (bytes > bytesMax) {
+            return Optional.empty();
+          }
+          workLimit.take(member);
+          members.add(new Scored(walk.score(), member));
+        }
+      }
     }
-    return members;
+    return Optional.of(members);
   }
 
   private List<Scored> taken(ScoredMembers rest, long offset, long limit) {

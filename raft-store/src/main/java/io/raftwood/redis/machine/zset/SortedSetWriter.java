@@ -19,6 +19,7 @@ import io.raftwood.redis.SortedSetWrite.AddReply;
 import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.machine.command.StoredNames;
+import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +32,8 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
    * If more members are removed, and fewer stay, those are written anew and a purge does the rest.
    */
   private static final int REMOVED_IN_PLACE = 64;
+
+  private static final long REWRITTEN_BYTES_MAX = 16 << 20;
 
   private static final RedisReply.Error NOT_A_NUMBER =
       RedisReply.Error.of("resulting score is not a number (NaN)");
@@ -115,28 +118,41 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   private RedisReply removeRange(StoredObject set, FoundObject found, MemberRange range) {
     SortedSet members = new SortedSet(found, names.workLimit());
     long count = members.count(range);
-    long kept = found.size() - count;
-    boolean rewrites =
-        LevelLimits.of(names.context().level()).chargesOnce()
-            && count > REMOVED_IN_PLACE
-            && kept < count;
-    if (kept == 0) {
+    if (count == found.size()) {
       set.report(removal(range));
       set.report(EventName.DEL);
       set.drop();
-    } else if (!names.workLimit().mayWrite(rewrites ? kept : count)
-        || seemsTooLarge(members, range)) {
-      return LimitErrors.MEMBERS_CHANGED;
-    } else if (rewrites) {
-      List<Scored> others = members.outside(range, count);
+      return new RedisReply.Number(count);
+    }
+    Optional<List<Scored>> others = othersIfCheaper(found, range, count);
+    if (others.isPresent()) {
       set.empty();
-      others.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
+      others.get().forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
       set.save(removal(range));
+    } else if (!names.workLimit().mayWrite(count) || seemsTooLarge(members, range)) {
+      return LimitErrors.MEMBERS_CHANGED;
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
       remove(set, members.members(all), removal(range));
     }
     return new RedisReply.Number(count);
+  }
+
+  /** The members that stay, if it is better to write them anew than to remove the {@code count}. */
+  private Optional<List<Scored>> othersIfCheaper(FoundObject found, MemberRange range, long count) {
+    WorkLimit limit = names.workLimit();
+    long kept = found.size() - count;
+    if (!LevelLimits.of(names.context().level()).chargesOnce()
+        || count <= Math.max(kept, REMOVED_IN_PLACE)
+        || !limit.mayWrite(kept)) {
+      return Optional.empty();
+    }
+    // The few that stay may be large.
+    long bytesMax =
+        limit.mayWrite(count)
+            ? Math.min(REWRITTEN_BYTES_MAX, count * RedisLimits.REPLY_OVERHEAD)
+            : Long.MAX_VALUE;
+    return new SortedSet(found, limit).outside(range, count, bytesMax);
   }
 
   private static EventName removal(MemberRange range) {
