@@ -52,7 +52,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** The undo log of the changes in place to such rows. */
   private final List<Patch> patches = new ArrayList<>();
 
-  private final Usage usage = new Usage();
+  private final OverlayUsage usage = new OverlayUsage();
   private long savepoint = 1;
   private int changesAtSavepoint;
 
@@ -90,53 +90,14 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     }
   }
 
-  /**
-   * What a batch has cost so far. Without gaps, that follows from the calls to it and the live rows
-   * of its base, and transactions are charged by it: so the batch's constants are part of the
-   * format.
-   */
-  public static final class Usage {
-    private long removedPassed;
-    private long cacheHits;
-    private long copiedBytes;
-    private long changedBytes;
-    private long undoBytes;
-    private long cachedBytes;
-
-    /** How many rows deleted in the batch its cursors have skipped. */
-    public long removedPassed() {
-      return removedPassed;
-    }
-
-    /** How many lookups did not reach the base. */
-    public long cacheHits() {
-      return cacheHits;
-    }
-
-    /** The bytes of the keys and values that were written. */
-    public long copiedBytes() {
-      return copiedBytes;
-    }
-
-    /** The heap size of the rows that were kept when they were read. */
-    public long cachedBytes() {
-      return cachedBytes;
-    }
-
-    /** The heap size of the changed rows, and of their values at the savepoint. */
-    public long heapBytes() {
-      return changedBytes + undoBytes;
-    }
-  }
-
   /** An empty batch above {@code base}, which must not change while the batch is in use. */
   public OverlayBatch(StorageView base) {
     this.base = base;
   }
 
   /**
-   * An empty batch whose cursors pass a run of removed rows only once. {@link Usage#removedPassed}
-   * then depends on earlier scans, so it must not be charged.
+   * An empty batch whose cursors pass a run of removed rows only once. {@link
+   * OverlayUsage#removedPassed} then depends on earlier scans, so it must not be charged.
    */
   public static OverlayBatch withGaps(StorageView base) {
     OverlayBatch batch = new OverlayBatch(base);
@@ -267,7 +228,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     return changes.size();
   }
 
-  public Usage usage() {
+  public OverlayUsage usage() {
     return usage;
   }
 

@@ -51,7 +51,8 @@ class CensusTest {
         "(function(s) return function() return s end end)(mib())",
         "mib():gmatch('y')",
         "(function() local c = coroutine.wrap(function(s) coroutine.yield() end) c(mib()) return c end)()",
-        "(function() local c = coroutine.create(function(...) coroutine.yield() end) coroutine.resume(c, mib()) return c end)()",
+        "(function() local c = coroutine.create(function(...) coroutine.yield() end)"
+            + " coroutine.resume(c, mib()) return c end)()",
         "(function(s) return coroutine.create(function() return s end) end)(mib())",
         "loadstring('return [[' .. string.rep('x', 2^14) .. ']]')",
         "tostring({mib()})"

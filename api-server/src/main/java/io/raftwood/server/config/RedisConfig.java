@@ -1,8 +1,5 @@
 package io.raftwood.server.config;
 
-import io.raftwood.level.FeatureLevel;
-import io.raftwood.level.LevelLimits;
-import io.raftwood.raft.transaction.Transaction;
 import java.util.Map;
 import java.util.Optional;
 
@@ -118,8 +115,7 @@ public record RedisConfig(SettingValues values) {
   public static final Setting<Long> WORK_MAX =
       SECTION.add(
           "redis.work-max",
-          SettingTypes.bytes(
-              LevelLimits.of(FeatureLevel.RELEASE_1_0).transactionWork(), Transaction.WORK_MAX),
+          SettingTypes.bytes(384L << 20, 1L << 40),
           "2GiB",
           "The work limit of a script or transaction that this node receives. A script may take one"
               + " step for each 32 bytes of it. All writes of the group wait meanwhile.");

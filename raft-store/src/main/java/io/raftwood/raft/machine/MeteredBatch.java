@@ -6,6 +6,7 @@ import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.OverlayUsage;
 import io.raftwood.storage.StorageBatch;
 import java.util.Optional;
 
@@ -25,13 +26,13 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
 
   /** The usage of a transaction's own changes, and how much of it has been charged. */
   private static final class Own {
-    static final Own NONE = new Own(new OverlayBatch.Usage(), false);
+    static final Own NONE = new Own(new OverlayUsage(), false);
 
-    private final OverlayBatch.Usage usage;
+    private final OverlayUsage usage;
     private final boolean chargesOnce;
     private long removedCharged;
 
-    Own(OverlayBatch.Usage usage, boolean chargesOnce) {
+    Own(OverlayUsage usage, boolean chargesOnce) {
       this.usage = usage;
       this.chargesOnce = chargesOnce;
     }

@@ -219,7 +219,8 @@ class BacklogLimitsTest {
     SplittableRandom random = new SplittableRandom(SEED);
     for (int round = 0; round < 60; round++) {
       eval(
-          "for i = 1000, 1599 do redis.call('zadd', 'z', i, i) redis.call('zadd', 'n', 0, i) redis.call('rpush', 'l', i) end");
+          "for i = 1000, 1599 do redis.call('zadd', 'z', i, i) redis.call('zadd', 'n', 0, i)"
+              + " redis.call('rpush', 'l', i) end");
       int from = random.nextInt(3) == 0 ? 0 : random.nextInt(400);
       int to = random.nextInt(3) == 0 ? 598 : from + random.nextInt(599 - from);
       List.of("z", "n", "l").forEach(key -> call("expire " + key + " 100"));

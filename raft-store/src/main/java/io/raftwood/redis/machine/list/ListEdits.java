@@ -158,17 +158,17 @@ public final class ListEdits {
     // RocksDB reads backward many times as slowly. Below that level, the order decides a refusal.
     ListEnd from = limits.chargesOnce() ? LEFT : end;
     long first = end == from ? 0 : list.size() - count;
-    long unread = searchedFrom == from ? Math.max(first, passed.size()) : first;
-    long unreadEnd =
-        Math.min(first + count, list.size() - (searchedFrom == from ? 0 : passed.size()));
+    int passedFirst = searchedFrom == from ? passed.size() : 0;
+    long unread = Math.max(first, passedFirst);
+    long unreadEnd = Math.min(first + count, list.size() - (passed.size() - passedFirst));
     try (FoundList.Walk walk = list.walk(from, unread, Math.max(0, unreadEnd - unread))) {
       for (long i = first; i < first + count; i++) {
-        long opposite = list.size() - 1 - i;
+        long index = seenFrom(from, i, list);
         Bytes value =
             i >= unread && walk.next()
                 ? walk.value()
-                : passed.get((int) (searchedFrom == from ? i : opposite));
-        boolean stays = Collections.binarySearch(removed, from == LEFT ? i : opposite) < 0;
+                : passed.get((int) seenFrom(searchedFrom, index, list));
+        boolean stays = Collections.binarySearch(removed, index) < 0;
         workLimit.take(stays ? value : Bytes.EMPTY);
         if (stays) {
           kept.add(value);
@@ -179,6 +179,11 @@ public final class ListEdits {
       Collections.reverse(kept);
     }
     return kept;
+  }
+
+  /** Converts between an index and the distance from an end, in either direction. */
+  private static long seenFrom(ListEnd end, long index, FoundList list) {
+    return end == LEFT ? index : list.size() - 1 - index;
   }
 
   /**

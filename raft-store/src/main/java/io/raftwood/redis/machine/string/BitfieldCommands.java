@@ -143,19 +143,14 @@ final class BitfieldCommands {
     byte[] old = FoundKey.padded(key.found(), start, end);
     byte[] value = old.clone();
     List<RedisReply> replies = new ArrayList<>(operations.size());
-    // As in Redis, a write counts even if a later one undoes it, and not if it has failed.
     boolean changed = false;
     for (Operation operation : operations) {
       Field field = operation.field();
       if (field.firstByte() < start || field.endByte() > end) {
         replies.add(read(operation, key.found()));
-        continue;
+      } else {
+        changed |= runCounting(operation, value, start, to > length, replies);
       }
-      long before = field.read(value, start);
-      RedisReply reply = operation.run(value, start);
-      boolean wrote = operation.writes() && !reply.equals(RedisReply.NIL);
-      changed |= wrote && (to > length || field.read(value, start) != before);
-      replies.add(reply);
     }
     if (to > length || !Arrays.equals(old, value)) {
       key.overwrite(from, Bytes.wrap(value).slice(from - start, to - start));
@@ -164,6 +159,19 @@ final class BitfieldCommands {
       key.report(EventName.SETBIT);
     }
     return new RedisReply.Array(replies);
+  }
+
+  /**
+   * Adds the operation's reply, and returns whether it counts as a change. As in Redis, a write
+   * does even if a later one undoes it, and not if it has failed.
+   */
+  private static boolean runCounting(
+      Operation operation, byte[] value, int start, boolean grows, List<RedisReply> replies) {
+    long before = operation.field().read(value, start);
+    RedisReply reply = operation.run(value, start);
+    replies.add(reply);
+    boolean wrote = operation.writes() && !reply.equals(RedisReply.NIL);
+    return wrote && (grows || operation.field().read(value, start) != before);
   }
 
   static RedisReply bitfieldReadOnly(CommandContext context, Arguments arguments) {
