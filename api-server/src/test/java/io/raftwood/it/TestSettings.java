@@ -20,7 +20,8 @@ package io.raftwood.it;
  *       {@code limits-connections}, {@code split-mib}, {@code split-nodes}, {@code
  *       split-free-percents} (of the group, with commas).
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
- *       {@code rolling-restarts}, the large {@code redis-clients}.
+ *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-libraries}, the
+ *       large {@code redis-clients}.
  * </ul>
  */
 final class TestSettings {
