@@ -15,20 +15,18 @@ Sidekiq.configure_server do |config|
   config.logger.level = Logger::WARN
 end
 
-# The first WORKED jobs end. The next one then kills its worker, and later ones wait for that.
+# The first WORKED jobs end. Later ones keep their threads, and the one that takes the last thread kills the worker. No
+# pop is under way then, whose job might or might not return to the queue.
 class Note
   include Sidekiq::Worker
-  DONE = Thread::Queue.new
+  HELD = Thread::Queue.new
 
   def perform(number)
-    worked = Integer(ENV.fetch("WORKED"))
-    sleep if number > worked
-    if number == worked
-      worked.times { DONE.pop }
-      Process.kill(:KILL, Process.pid)
-    end
-    print "done #{number}\n"
-    DONE << number
+    return print "done #{number}\n" if number < Integer(ENV.fetch("WORKED"))
+
+    HELD << number
+    Process.kill(:KILL, Process.pid) if HELD.size == THREADS
+    sleep
   end
 end
 
@@ -54,9 +52,9 @@ def backlog(jobs, worked)
   raise "#{queue.size} jobs are queued" unless queue.size == jobs
   done = step("work off #{worked}") { work_until_killed(worked) }
   raise "#{done.size} jobs are done" unless done.sort == worked.times.to_a
-  # Sidekiq does not recover the jobs of a killed worker: one for each thread, at most.
+  # Sidekiq does not recover the jobs of a killed worker.
   left = queue.size
-  raise "#{left} jobs are left" unless (1..THREADS).cover?(jobs - worked - left)
+  raise "#{left} jobs are left" unless left == jobs - worked - THREADS
   step("delete #{worked} queued") { queue.first(worked).each(&:delete) }
   raise "#{queue.size} of #{left} jobs are left" unless queue.size == left - worked
   step("clear") { queue.clear }
