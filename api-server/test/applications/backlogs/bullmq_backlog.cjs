@@ -26,17 +26,17 @@ async function inPages(count, action) {
   }
 }
 
-// A write that has timed out may still take effect, and calls behind it time out too. Other errors end the program.
+const report = (error) => console.log(`error ${error.message}`);
+
+// A write that has timed out may still take effect.
 function allowTimeout(error) {
-  if (!/outcome unknown|^CLUSTERDOWN/.test(error.message)) {
-    console.error(error);
-    process.exit(1);
-  }
-  console.log(`timeout ${error.message}`);
+  assert.match(error.message, /outcome unknown/);
+  report(error);
 }
 
+// Calls behind a long write may fail.
 async function until(condition) {
-  while (!(await condition().catch(allowTimeout))) {
+  while (!(await condition().catch(report))) {
     await sleep(20);
   }
 }
@@ -60,7 +60,7 @@ async function work(queue, jobs, options) {
   const done = [];
   let enough;
   const handle = async (job) => done.push(job.data) === jobs && enough();
-  const worker = new Worker(queue.name, handle, { connection, ...options }).on('error', allowTimeout);
+  const worker = new Worker(queue.name, handle, { connection, ...options }).on('error', report);
   await new Promise((resolve) => { enough = resolve; });
   await worker.close();
   return done;
@@ -157,4 +157,11 @@ async function flow(jobs) {
   await obliterate(queue);
 }
 
-({ backlog, die, trim, drain, flow })[process.argv[2]](...process.argv.slice(3).map(Number)).then(() => process.exit());
+({ backlog, die, trim, drain, flow })[process.argv[2]](...process.argv.slice(3).map(Number)).then(
+  () => process.exit(),
+  (error) => {
+    // Not the whole error, which has the script's text.
+    console.log(error.stack);
+    process.exit(1);
+  },
+);

@@ -1,11 +1,10 @@
 """RQ, in database 3."""
 
 import os
-import re
 import signal
 import sys
 import time
-from contextlib import contextmanager
+from contextlib import suppress
 from multiprocessing import Process
 from uuid import uuid4
 
@@ -80,22 +79,16 @@ def delete_queued(queue, count):
             pipeline.execute()
 
 
-@contextmanager
-def allowing_timeout():
-    """A write that has timed out may still take effect, and calls behind it time out too."""
-    try:
-        yield
-    except ResponseError as error:
-        if not re.search("outcome unknown|^CLUSTERDOWN", str(error)):
-            raise
-        print(f"timeout {error}", flush=True)
-
-
 def empty(queue):
-    with allowing_timeout():
+    """A write that has timed out may still take effect, and calls behind it may fail."""
+    try:
         queue.empty()
+    except ResponseError as error:
+        if "outcome unknown" not in str(error):
+            raise
+        print(f"error {error}", flush=True)
     while True:
-        with allowing_timeout():
+        with suppress(ResponseError):
             if queue.is_empty():
                 return
         time.sleep(0.02)

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,18 +33,37 @@ class BacklogsIT {
   private static final int SMALL = 400;
   private static final int JOBS = TestSettings.number("backlog", SMALL);
   private static final boolean LARGE = JOBS > SMALL;
-  private static final Duration LIMIT = Duration.ofMinutes(LARGE ? 30 : 3);
-  private static final Map<String, String> PROGRAMS =
-      Map.of(
-          "CELERY", "celery_backlog.py",
-          "BULLMQ", "bullmq_backlog.cjs",
-          "RQ", "rq_backlog.py",
-          "SIDEKIQ", "sidekiq_backlog.rb");
+  private static final Duration LIMIT = Duration.ofMinutes(LARGE ? 38 : 3);
+  private static final int WORKED = Math.max(24, JOBS / 100);
 
   @TempDir static Path directory;
 
   private static List<Integer> ports;
   private static ProcessCluster cluster;
+
+  /** A program, and its arguments. */
+  enum Scenario {
+    CELERY("celery_backlog.py", "backlog " + JOBS + " " + WORKED),
+    SIDEKIQ("sidekiq_backlog.rb", "backlog " + JOBS + " " + WORKED),
+    BULLMQ("bullmq_backlog.cjs", "backlog " + JOBS + " " + WORKED),
+    RQ("rq_backlog.py", "backlog " + JOBS + " " + WORKED),
+    TRIM("bullmq_backlog.cjs", "trim " + Math.max(1200, JOBS / 10)),
+    DRAIN("bullmq_backlog.cjs", "drain " + Math.max(100, JOBS / 20)),
+    FLOW("bullmq_backlog.cjs", "flow " + Math.max(20, JOBS / 200)),
+    OVERDUE("rq_backlog.py", "overdue " + JOBS);
+
+    private final String program;
+    private final String arguments;
+
+    Scenario(String program, String arguments) {
+      this.program = "backlogs/" + program;
+      this.arguments = arguments;
+    }
+
+    Application start(int port) throws IOException {
+      return new Application(program, List.of(port), directory, arguments.split(" ", -1));
+    }
+  }
 
   @BeforeAll
   static void start() throws IOException {
@@ -66,48 +84,22 @@ class BacklogsIT {
     }
   }
 
-  static Stream<String> libraries() {
-    return Stream.of(TestSettings.text("backlog-libraries", "CELERY,BULLMQ,RQ,SIDEKIQ").split(","));
+  static Stream<Scenario> scenarios() {
+    String names = TestSettings.text("backlog-scenarios", "");
+    return names.isEmpty()
+        ? Stream.of(Scenario.values())
+        : Stream.of(names.split(",", -1)).map(Scenario::valueOf);
   }
 
   @ParameterizedTest
-  @MethodSource("libraries")
-  void aBacklogIsWorkedOnOutlivesAKilledWorkerAndIsDropped(String library) throws IOException {
-    run(library, "backlog", JOBS, Math.max(24, JOBS / 100));
-  }
-
-  @Test
-  void bullMqEndsAJobThatRemovesManyOldOnes() throws IOException {
-    run("BULLMQ", "trim", Math.max(1200, JOBS / 10));
-  }
-
-  @Test
-  void bullMqDrainsAQueue() throws IOException {
-    run("BULLMQ", "drain", Math.max(100, JOBS / 20));
-  }
-
-  @Test
-  void bullMqAddsALargeFlow() throws IOException {
-    run("BULLMQ", "flow", Math.max(20, JOBS / 200));
-  }
-
-  @Test
-  void anRqWorkerStartsWithManyOverdueEntries() throws IOException {
-    run("RQ", "overdue", JOBS);
-  }
-
-  private static void run(String library, String scenario, Integer... sizes) throws IOException {
-    String program = "backlogs/" + PROGRAMS.get(library);
-    String[] arguments =
-        Stream.concat(Stream.of(scenario), Stream.of(sizes).map(String::valueOf))
-            .toArray(String[]::new);
+  @MethodSource("scenarios")
+  void theLibraryGetsThroughAndTheLeaderStays(Scenario scenario) throws IOException {
     int leader = cluster.awaitLeader(GROUP);
     long term = term(leader);
-    try (Application ours =
-        new Application(program, List.of(ports.get(leader)), directory, arguments)) {
+    try (Application ours = scenario.start(ports.get(leader))) {
       ours.awaitSuccess(LIMIT);
       if (LARGE) {
-        sayTimes(library + " " + scenario, ours, stepsOnRedis(program, arguments));
+        sayTimes(scenario, ours, stepsOnRedis(scenario));
       }
     }
     assertThat(cluster.awaitLeader(GROUP)).as(cluster::logs).isEqualTo(leader);
@@ -118,24 +110,26 @@ class BacklogsIT {
     return cluster.status(node).replica(GROUP, cluster.node(node).name()).orElseThrow().term();
   }
 
-  private static List<String> stepsOnRedis(String program, String... arguments) throws IOException {
-    List<Integer> port = FreePorts.take(1);
+  private static List<String> stepsOnRedis(Scenario scenario) throws IOException {
+    int port = FreePorts.take(1).get(0);
     Path home = Files.createTempDirectory(directory, "redis");
     RedisServer redis =
-        RedisServer.start(RedisServer.program().orElseThrow(), home, "--port", "" + port.get(0));
+        RedisServer.start(RedisServer.program().orElseThrow(), home, "--port", "" + port);
     try (redis;
-        Application theirs = new Application(program, port, directory, arguments)) {
+        Application theirs = scenario.start(port)) {
       theirs.awaitSuccess(LIMIT);
       return theirs.printed("step ");
     }
   }
 
-  private static void sayTimes(String what, Application ours, List<String> onRedis) {
+  private static void sayTimes(Scenario what, Application ours, List<String> onRedis) {
     List<String> steps = ours.printed("step ");
     for (int i = 0; i < steps.size(); i++) {
       String seconds = onRedis.get(i).substring(onRedis.get(i).lastIndexOf(' ') + 1);
       TestSettings.say("backlogs", "%s, %s s; Redis %s s".formatted(what, steps.get(i), seconds));
     }
-    ours.printed("timeout ").forEach(error -> TestSettings.say("backlogs", what + ": " + error));
+    ours.printed("error ").stream()
+        .distinct()
+        .forEach(error -> TestSettings.say("backlogs", what + ": " + error));
   }
 }

@@ -20,7 +20,7 @@ package io.raftwood.it;
  *       {@code limits-connections}, {@code split-mib}, {@code split-nodes}, {@code
  *       split-free-percents} (of the group, with commas).
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
- *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-libraries}, the
+ *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-scenarios}, the
  *       large {@code redis-clients}.
  * </ul>
  */
