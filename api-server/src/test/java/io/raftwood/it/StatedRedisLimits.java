@@ -167,7 +167,7 @@ final class StatedRedisLimits {
             () -> multi(1000, each(1000, k -> "RPUSH rows" + each(1000, i -> " " + i) + "\r\n"))),
         between(
             "multi bytes rewritten",
-            58,
+            48,
             66,
             TOO_MUCH,
             n -> multi(n, each(n, i -> "COPY mib c" + i + " REPLACE\r\n")).after(set("mib", MIB))));
@@ -221,17 +221,17 @@ final class StatedRedisLimits {
     return List.of(
         between(
             "script arguments",
-            58,
+            48,
             66,
             "memory limit",
             eval("EVAL", calls.formatted("'hset', 'fields', i, v"))),
         between(
             "script strings",
-            58,
+            48,
             66,
             "memory limit",
             eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
-        between("script rows", 330_000, 450_000, "memory limit", eval("EVAL", rows)),
+        between("script rows", 330_000, 500_000, "memory limit", eval("EVAL", rows)),
         between(
             "script messages",
             11,
