@@ -127,7 +127,7 @@ public final class LimitErrors {
   private LimitErrors() {}
 
   static String tooMany(String verb, String advice) {
-    return ("the command %s too many elements (at most 500000, and 32 MiB), nothing"
+    return ("the command %s too many elements (at most 500000, fewer if long), nothing"
             + " was changed: %s")
         .formatted(verb, advice);
   }

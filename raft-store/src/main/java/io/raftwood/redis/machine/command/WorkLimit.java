@@ -107,6 +107,12 @@ public final class WorkLimit {
     return count <= limits.elementsWritten();
   }
 
+  /** How many bytes {@code count} more elements may have together. */
+  public long bytesLeftFor(long count) {
+    return Math.min(
+        bytesLeft - count * overhead, (memoryLeft - count * WRITTEN_OVERHEAD) / WRITTEN_COPIES);
+  }
+
   /** See {@link WorkAccount#isLegacy}. */
   public boolean isLegacy() {
     return account.isLegacy();

@@ -33,8 +33,6 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
    */
   private static final int REMOVED_IN_PLACE = 64;
 
-  private static final long REWRITTEN_BYTES_MAX = 16 << 20;
-
   private static final RedisReply.Error NOT_A_NUMBER =
       RedisReply.Error.of("resulting score is not a number (NaN)");
 
@@ -148,10 +146,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
       return Optional.empty();
     }
     // The few that stay may be large.
-    long bytesMax =
-        limit.mayWrite(count)
-            ? Math.min(REWRITTEN_BYTES_MAX, count * RedisLimits.REPLY_OVERHEAD)
-            : Long.MAX_VALUE;
+    long bytesMax = Math.min(limit.bytesLeftFor(kept), count * RedisLimits.REPLY_OVERHEAD);
     return new SortedSet(found, limit).outside(range, count, bytesMax);
   }
 
