@@ -113,7 +113,7 @@ final class TransactionRun {
   /** Meters only the conditions, which can read large values; result sizes bound the steps. */
   private TransactionResult runSmall(Transaction transaction, int bytesMax) {
     if (level >= WorkAccount.LEVEL) {
-      seen = MeteredBatch.ofTransaction(changes, WorkAccount.of(WorkAccount.COMMAND_MAX), level);
+      seen = MeteredBatch.ofCommand(changes, WorkAccount.of(WorkAccount.COMMAND_MAX));
     }
     int unmet;
     try {
