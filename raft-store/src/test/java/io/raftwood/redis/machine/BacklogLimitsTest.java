@@ -13,6 +13,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -125,6 +126,18 @@ class BacklogLimitsTest {
     assertThat(message(multi(3, i -> "eval return(1)--" + "x".repeat(300_000) + " 0")))
         .contains("raise redis.work-max");
     assertThat(call("strlen bits")).isEqualTo(number(1_000_001));
+  }
+
+  @Test
+  void aBriefGetbitGivesUpBeforeItReadsALargeValue() {
+    call("setbit bits 40000000 1");
+    GenericCommand getbit = (GenericCommand) command("getbit", "bits", "40000000");
+    long before = redis.tablet().bytesRead();
+
+    assertThat(execute(getbit.inMode(Invocation.Mode.BRIEF))).isEqualTo(RedisErrors.LONG);
+
+    assertThat(redis.tablet().bytesRead() - before).isLessThan(1000);
+    assertThat(execute(getbit)).isEqualTo(number(1));
   }
 
   @Test
