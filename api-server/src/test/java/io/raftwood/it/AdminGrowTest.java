@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.command.ExitCode;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("long")
 class AdminGrowTest {
+  /** How many steps are left depends on how far the coordinator came before it stopped. */
+  private static final Pattern PROGRESS = Pattern.compile("growth: (1 step|\\d+ steps) left");
+
   @Test
   void growthIsRefusedPlannedAndOutlivesItsCoordinator(@TempDir Path directory) throws Exception {
     try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm().withNodes(4), directory)) {
@@ -31,14 +35,14 @@ class AdminGrowTest {
           .contains("split data-1 off data-0 at slot 512", " to n4");
       assertThat(admin(cluster, "status").out()).doesNotContain("growth");
 
-      new PlacementAdmin(cluster).change("grow?groups=2&force=true");
       int coordinator = cluster.awaitLeader("meta");
+      new PlacementAdmin(cluster).change("grow?groups=2&force=true");
       cluster.stop(coordinator);
       // The node that took the request may be gone, and the others' maps follow.
       Await.until(
           "the status shows the growth",
           Cluster.READY_LIMIT,
-          () -> admin(cluster, "status").out().contains("steps left"),
+          () -> PROGRESS.matcher(admin(cluster, "status").out()).find(),
           cluster::logs);
       assertThat(admin(cluster, "grow --groups 3").err()).contains("the cluster is growing");
       cluster.start(coordinator);
