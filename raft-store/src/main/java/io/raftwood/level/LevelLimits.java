@@ -9,8 +9,10 @@ package io.raftwood.level;
  * @param elementsWritten most elements that one command moves, copies, stores or removes
  * @param elementsRead most elements that one command examines
  * @param scriptStepWork the work that a step of a script costs
- * @param chargesOnce whether a transaction pays in full only once for a row or a script's text,
- *     pays for its writes instead, and a script's garbage stops counting as memory
+ * @param chargesOnce whether a transaction pays in full only once for a row or a script's text, and
+ *     pays for its writes and copies instead
+ * @param removesCheaply whether a removal from a list or sorted set reads each element once, and
+ *     rewrites what stays if that is less work
  */
 public record LevelLimits(
     long transactionWork,
@@ -18,15 +20,24 @@ public record LevelLimits(
     int elementsWritten,
     long elementsRead,
     int scriptStepWork,
-    boolean chargesOnce) {
+    boolean chargesOnce,
+    boolean removesCheaply) {
   private static final LevelLimits RELEASE_1_0 =
-      new LevelLimits(384L << 20, Long.MAX_VALUE, 100_000, 1_000_000, 32, false);
+      new LevelLimits(384L << 20, Long.MAX_VALUE, 100_000, 1_000_000, 32, false, false);
 
   /** The memory fits a slot of the smallest heap, so it is the same for every node. */
   public static final LevelLimits RELEASE_1_1 =
-      new LevelLimits(2L << 30, 256L << 20, 500_000, Long.MAX_VALUE, 16, true);
+      new LevelLimits(2L << 30, 256L << 20, 500_000, Long.MAX_VALUE, 16, true, true);
 
   public static LevelLimits of(int level) {
     return level < FeatureLevel.RELEASE_1_1 ? RELEASE_1_0 : RELEASE_1_1;
+  }
+
+  /**
+   * Whether the memory in use has a limit of its own. Only then can the work limit be raised, need
+   * garbage not count, and may replies and writes be large.
+   */
+  public boolean limitsMemory() {
+    return transactionMemory != Long.MAX_VALUE;
   }
 }

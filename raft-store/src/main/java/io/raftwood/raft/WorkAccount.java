@@ -20,7 +20,7 @@ public final class WorkAccount {
   public static final long QUERY_MAX = 2L << 30;
 
   /** The limit of a query on an I/O thread; one that needs more is run again elsewhere. */
-  public static final long SHORT_QUERY_MAX = 4L << 20;
+  private static final long SHORT_QUERY_MAX = 4L << 20;
 
   /** The limit of a read-only transaction, unless that of one that writes is higher. */
   public static final long READ_TRANSACTION_MAX = 1L << 30;
@@ -40,9 +40,15 @@ public final class WorkAccount {
   private static final int COPIED_BYTES_PER_WORK = 8;
 
   private final long limit;
-  private final boolean legacy;
+  private final Kind kind;
   private final TransactionMemory memory;
   private long spent;
+
+  private enum Kind {
+    USUAL,
+    SHORT_QUERY,
+    LEGACY
+  }
 
   /** Thrown when the work exceeds its limit. The account's owner undoes the changes. */
   public static final class ExceededException extends RuntimeException {
@@ -62,10 +68,10 @@ public final class WorkAccount {
     }
   }
 
-  private WorkAccount(long limit, TransactionMemory memory, boolean legacy) {
+  private WorkAccount(long limit, TransactionMemory memory, Kind kind) {
     this.memory = memory;
     this.limit = limit;
-    this.legacy = legacy;
+    this.kind = kind;
   }
 
   public static WorkAccount of(long limit) {
@@ -74,12 +80,17 @@ public final class WorkAccount {
 
   /** An account that also limits the memory. */
   public static WorkAccount of(long limit, TransactionMemory memory) {
-    return new WorkAccount(limit, memory, false);
+    return new WorkAccount(limit, memory, Kind.USUAL);
+  }
+
+  /** An account for a query on an I/O thread. */
+  public static WorkAccount ofShortQuery() {
+    return new WorkAccount(SHORT_QUERY_MAX, TransactionMemory.unlimited(), Kind.SHORT_QUERY);
   }
 
   /** An account for a write below {@link #LEVEL}: keys and patterns are free. */
   public static WorkAccount legacy(long limit) {
-    return new WorkAccount(limit, TransactionMemory.unlimited(), true);
+    return new WorkAccount(limit, TransactionMemory.unlimited(), Kind.LEGACY);
   }
 
   /**
@@ -87,12 +98,17 @@ public final class WorkAccount {
    * read, even where fewer would do, or one replica would refuse what another applies.
    */
   public boolean isLegacy() {
-    return legacy;
+    return kind == Kind.LEGACY;
+  }
+
+  /** Whether a query that exceeds this account is run again with a larger one. */
+  public boolean isOfShortQuery() {
+    return kind == Kind.SHORT_QUERY;
   }
 
   /** Charges a row that was read or looked for, or the end of a range. */
   public void row(int keyBytes, int valueBytes) {
-    charge((legacy ? ROW_BYTES : Math.max(ROW_BYTES, keyBytes)) + (long) valueBytes);
+    charge((isLegacy() ? ROW_BYTES : Math.max(ROW_BYTES, keyBytes)) + (long) valueBytes);
   }
 
   /** Charges a row that the transaction has read or written before, beside copying it. */
@@ -117,7 +133,7 @@ public final class WorkAccount {
 
   /** Charges steps of a pattern. */
   public void steps(long steps) {
-    charge(legacy ? 0 : steps * STEP_BYTES);
+    charge(isLegacy() ? 0 : steps * STEP_BYTES);
   }
 
   public TransactionMemory memory() {

@@ -2,6 +2,7 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ObjectType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,6 +35,19 @@ public sealed interface RedisListing extends RedisCommand {
     /** A scan that includes strings, as for Redis clients. */
     public Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type) {
       this(from, pattern, count, type, true);
+    }
+
+    public boolean listsStrings() {
+      return strings && type.map(Bytes::toUtf8).orElse("string").equals("string");
+    }
+
+    public boolean listsObjects() {
+      return type.isEmpty() || objectType().isPresent();
+    }
+
+    /** The only type of objects to list, if {@link #type} names one. */
+    public Optional<ObjectType> objectType() {
+      return type.map(Bytes::toUtf8).flatMap(ObjectType::of);
     }
 
     /** The count, within a bound. More names are looked at only if one slot has them. */

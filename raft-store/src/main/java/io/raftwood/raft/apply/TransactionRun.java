@@ -91,17 +91,17 @@ final class TransactionRun {
     WorkAccount account = account(transaction);
     seen = MeteredBatch.ofTransaction(changes, account, level);
     long left = 0;
-    if (limits.chargesOnce()) {
+    if (limits.limitsMemory()) {
       budget.suspend();
     }
     try {
       TransactionResult result =
           execute(transaction, firstUnmet(transaction.conditions()), bytesMax);
-      boolean counts = limits.chargesOnce() && result instanceof TransactionResult.Done;
+      boolean counts = limits.limitsMemory() && result instanceof TransactionResult.Done;
       left = counts ? changes.usage().heapBytes() : 0;
       return result;
     } catch (WorkAccount.ExceededException e) {
-      return limits.chargesOnce()
+      return limits.limitsMemory()
           ? new TransactionResult.Exceeded(e.isOfMemory())
           : new TransactionResult.TooLong();
     } finally {
@@ -126,7 +126,7 @@ final class TransactionRun {
   }
 
   private WorkAccount account(Transaction transaction) {
-    boolean carried = transaction.workMax() > 0 && limits.chargesOnce();
+    boolean carried = transaction.workMax() > 0 && limits.limitsMemory();
     long work = carried ? transaction.workMax() : limits.transactionWork();
     TransactionMemory memory =
         new TransactionMemory(limits.transactionMemory(), budget::isOverdrawn);

@@ -1,7 +1,6 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
@@ -124,8 +123,7 @@ final class ListingCommands {
 
   /** Whole slots, with the cursors of a {@code SCAN} that a client sends by itself. */
   private RedisReply scan(RedisListing.Scan scan) {
-    Optional<String> type = scan.type().map(Bytes::toUtf8);
-    Optional<ObjectType> objects = type.flatMap(ObjectType::of);
+
     Bytes prefix = prefix(scan.pattern());
     ScannedNames matching = new ScannedNames(scan.from(), MemoryMeter::use);
     AtomicLong looked = new AtomicLong();
@@ -141,11 +139,11 @@ final class ListingCommands {
               }
               return true;
             };
-        if (type.orElse("string").equals("string")) {
+        if (scan.listsStrings()) {
           names.strings(slot, taker);
         }
-        if (type.isEmpty() || objects.isPresent()) {
-          names.objects(slot, objects, taker);
+        if (scan.listsObjects()) {
+          names.objects(slot, scan.objectType(), taker);
         }
         if (looked.get() >= scan.wanted()) {
           matching.endAt(ScanPosition.at(slot + 1));

@@ -325,7 +325,7 @@ public final class RedisMachine implements TransactionalMachine {
       return read.apply(context);
     }
     WorkAccount account =
-        WorkAccount.of(brief ? WorkAccount.SHORT_QUERY_MAX : WorkAccount.QUERY_MAX);
+        brief ? WorkAccount.ofShortQuery() : WorkAccount.of(WorkAccount.QUERY_MAX);
     try {
       if (repeatable) {
         return read.apply(context.with(new MeteredView(context.view(), account)));

@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult.Listed;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.scan.ClusterScan;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.kv.scan.StepLoop;
@@ -28,7 +27,6 @@ import java.util.function.LongConsumer;
  * then the objects of the same slots. For one command.
  */
 final class SlotScan {
-  private static final String STRING = "string";
 
   /** The extra keys read beyond the count, to see whether the last slot has ended. */
   private static final int SPARE = 10;
@@ -62,16 +60,13 @@ final class SlotScan {
       RequestOptions options,
       LongConsumer memory) {
     SlotScan step = new SlotScan(groups, scan, options, memory);
-    Optional<String> type = scan.type().map(Bytes::toUtf8);
-    Optional<ObjectType> objects = type.flatMap(ObjectType::of);
+
     CompletableFuture<Void> keys =
-        scan.strings() && type.orElse(STRING).equals(STRING)
-            ? StepLoop.run(step::page)
-            : CompletableFuture.completedFuture(null);
+        scan.listsStrings() ? StepLoop.run(step::page) : CompletableFuture.completedFuture(null);
     return keys.thenCompose(
             done ->
-                type.isEmpty() || objects.isPresent()
-                    ? step.objects(client, objects)
+                scan.listsObjects()
+                    ? step.objects(client)
                     : CompletableFuture.completedFuture(null))
         .thenApply(done -> new Replicated<>(step.matching.reply(), -1, step.stale));
   }
@@ -119,13 +114,12 @@ final class SlotScan {
     return true;
   }
 
-  private CompletableFuture<Void> objects(GroupClient client, Optional<ObjectType> type) {
+  private CompletableFuture<Void> objects(GroupClient client) {
     slot = scan.from().slot();
     looked = 0;
     lookedBytes = 0;
-    ObjectScan walk =
-        new ObjectScan(
-            client, groups, options, new SlotRange(slot, matching.end().slotBehind()), type);
+    SlotRange slots = new SlotRange(slot, matching.end().slotBehind());
+    ObjectScan walk = new ObjectScan(client, groups, options, slots, scan.objectType());
     return StepLoop.run(() -> walk.next().thenApply(names -> takeAll(names) && walk.hasNext()))
         .thenRun(() -> stale |= walk.isStale());
   }

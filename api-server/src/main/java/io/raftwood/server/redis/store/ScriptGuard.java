@@ -90,7 +90,10 @@ public final class ScriptGuard implements DelegatingRedisStore {
     }
     long now = nanos.getAsLong();
     paused.values().removeIf(since -> now - since >= PAUSE_NANOS);
-    return paused.containsKey(name(script));
+    // Only the calls of a paused script pay for the digest of their arguments.
+    String sha = sha(script);
+    return paused.keySet().stream().anyMatch(call -> call.startsWith(sha))
+        && paused.containsKey(name(script));
   }
 
   private Replicated<RedisReply> noteLimit(GenericCommand script, Replicated<RedisReply> done) {

@@ -76,11 +76,10 @@ public record FoundNames(QueryContext context) {
 
   /** Like {@link #key}, for a command that copies only parts of the value. */
   public Optional<FoundKey> keyInPlace(Bytes name) {
-    if (context.view() instanceof MeteredView view
-        && view.account().limit() == WorkAccount.SHORT_QUERY_MAX) {
+    if (context.view() instanceof MeteredView view && view.account().isOfShortQuery()) {
       // A brief query gives up before it reads a large value, which its repetition reads again.
       FoundKey.findWithoutValue(context, name)
-          .filter(found -> found.length() > WorkAccount.SHORT_QUERY_MAX)
+          .filter(found -> found.length() > view.account().limit())
           .ifPresent(found -> view.account().row(0, found.length()));
     }
     return context.view() instanceof MeteredBatch metered

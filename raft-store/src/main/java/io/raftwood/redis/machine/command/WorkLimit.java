@@ -67,7 +67,7 @@ public final class WorkLimit {
   /** The full limit of a query. */
   public static WorkLimit whole(QueryContext context) {
     WorkLimit limit = new WorkLimit(false, new EntryBudget(), context.view(), context.level());
-    if (limit.limits.chargesOnce()) {
+    if (limit.limits.limitsMemory()) {
       limit.elementsLeft = LONG_ELEMENTS;
       limit.bytesLeft = LONG_BYTES;
       limit.overhead = 0;
@@ -81,7 +81,7 @@ public final class WorkLimit {
    */
   public static WorkLimit of(ApplyContext context) {
     WorkLimit limit = new WorkLimit(false, context.budget(), context.batch(), context.level());
-    if (limit.limits.chargesOnce()) {
+    if (limit.limits.limitsMemory()) {
       limit.memoryLeft = limit.limits.transactionMemory();
       limit.overhead = 0;
       limit.tooLong = RedisErrors.ELEMENTS_WRITTEN;

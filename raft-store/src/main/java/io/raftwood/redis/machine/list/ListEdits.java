@@ -156,7 +156,7 @@ public final class ListEdits {
   private List<Bytes> without(List<Long> removed, FoundList list, ListEnd end, long count) {
     List<Bytes> kept = new ArrayList<>();
     // RocksDB reads backward many times as slowly. Below that level, the order decides a refusal.
-    ListEnd from = limits.chargesOnce() ? LEFT : end;
+    ListEnd from = limits.removesCheaply() ? LEFT : end;
     long first = end == from ? 0 : list.size() - count;
     int passedFirst = searchedFrom == from ? passed.size() : 0;
     long unread = Math.max(first, passedFirst);
@@ -195,7 +195,7 @@ public final class ListEdits {
     List<Long> matches = new ArrayList<>();
     boolean whole = list.size() <= limits.elementsRead();
     // Below that level, all replicas must be charged for reading the moved elements again.
-    long room = limits.chargesOnce() ? PASSED_BYTES_MAX : 0;
+    long room = limits.removesCheaply() ? PASSED_BYTES_MAX : 0;
     searchedFrom = from;
     try (FoundList.Walk walk = list.walk(from, 0, whole ? list.size() : limits.elementsWritten())) {
       while (matches.size() < wanted && walk.next()) {
@@ -248,7 +248,7 @@ public final class ListEdits {
   /** The elements that stay may be large, while the trimmed ones are not even read. */
   private boolean isCheaperToRewrite(StoredList list, long first, long kept) {
     long trimmed = list.size() - kept;
-    if (!limits.chargesOnce() || trimmed <= Math.max(kept, TRIMMED_IN_PLACE)) {
+    if (!limits.removesCheaply() || trimmed <= Math.max(kept, TRIMMED_IN_PLACE)) {
       return false;
     }
     long room = Math.min(PASSED_BYTES_MAX, trimmed * RedisLimits.REPLY_OVERHEAD);

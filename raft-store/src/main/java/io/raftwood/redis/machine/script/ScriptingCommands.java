@@ -154,7 +154,7 @@ public final class ScriptingCommands {
     Budget budget;
     if (brief) {
       budget = new Budget(BRIEF_STEPS, BRIEF_BYTES);
-    } else if (limits.chargesOnce()) {
+    } else if (limits.limitsMemory()) {
       long steps = context.account().limit() / 2 / limits.scriptStepWork();
       budget = new Budget(steps, Budget.MAX_BYTES).collecting();
     } else {

@@ -140,7 +140,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   private Optional<List<Scored>> othersIfCheaper(FoundObject found, MemberRange range, long count) {
     WorkLimit limit = names.workLimit();
     long kept = found.size() - count;
-    if (!LevelLimits.of(names.context().level()).chargesOnce()
+    if (!LevelLimits.of(names.context().level()).removesCheaply()
         || count <= Math.max(kept, REMOVED_IN_PLACE)
         || !limit.mayWrite(kept)) {
       return Optional.empty();
