@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 public final class HashCheck {
   private static final String SKIPPED = "retry: the replica went past the barrier by a snapshot";
   private static final int BARRIERS_MAX = 3;
+  private static final int FAILED_POLLS_MAX = 3;
   private static final Duration ASK_AGAIN = Duration.ofMillis(50);
   private static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
@@ -189,6 +190,7 @@ public final class HashCheck {
     private final CompletableFuture<ReplicaHash> done = new CompletableFuture<>();
     private Deadline deadline;
     private long bytes;
+    private int failures;
 
     Poll(NodeRecord node, StateHashRequest request, Run run) {
       this.node = node;
@@ -209,8 +211,10 @@ public final class HashCheck {
 
     private void received(StateHashReply reply, Throwable failure) {
       if (failure != null) {
-        // One lost reply must not undo minutes of hashing.
-        retryOr("unreachable", progress.isOpenEnded() && bytes > 0);
+        // A busy node may miss a request, and lost replies must not undo minutes of hashing.
+        failures++;
+        retryOr(
+            "unreachable", failures < FAILED_POLLS_MAX || (progress.isOpenEnded() && bytes > 0));
       } else if (reply.state() != StateHashReply.State.PENDING) {
         finish(result(node, reply));
       } else {

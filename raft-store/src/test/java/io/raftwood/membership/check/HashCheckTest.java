@@ -213,6 +213,22 @@ class HashCheckTest {
     assertThat(firstOfMeta(JobProgress.whileAdvancing(Duration.ofDays(1))).hash()).contains("aa");
   }
 
+  @Test
+  void aReplicaThatMissesItsFirstRequestsIsNotUnreachable() {
+    FakeReplica busy = replicaThatHashesSlowly();
+    AtomicLong polls = new AtomicLong();
+    busy.hashedBytes =
+        () -> {
+          if (polls.incrementAndGet() == 2) {
+            busy.hashes.get(1L).complete(new StateHash("aa", 7));
+          }
+          throw new MalformedBytesException("lost");
+        };
+
+    assertThat(firstOfMeta(JobProgress.until(Deadline.after(Duration.ofDays(1)))).hash())
+        .contains("aa");
+  }
+
   /** The only one that is left of meta; it has applied the first barrier. */
   private FakeReplica replicaThatHashesSlowly() {
     nodes.keySet().retainAll(List.of(MAP.nodes().get(0).raft()));
