@@ -85,7 +85,7 @@ class GrowthIT {
         if (method.equals("table")) {
           setTable(key);
         } else {
-          say(new CommandsHere(cluster).run("admin grow --groups " + GROUPS).ok());
+          say(grow());
         }
         awaitGrown();
         load.finish();
@@ -160,6 +160,18 @@ class GrowthIT {
             (number + 1) * slots,
             cluster.node(master1).httpPort(),
             cluster.node(master2).httpPort());
+  }
+
+  /** A node that has just started may be too busy for the survey. That refusal changes nothing. */
+  private String grow() {
+    AtomicReference<CommandsHere.Ending> grow = new AtomicReference<>();
+    await(
+        "all nodes respond",
+        () -> {
+          grow.set(new CommandsHere(cluster).run("admin grow --groups " + GROUPS));
+          return !grow.get().err().contains("is not up");
+        });
+    return grow.get().ok();
   }
 
   private void awaitGrown() throws IOException {

@@ -215,7 +215,10 @@ class SplitRecoveryTest {
         Cluster.READY_LIMIT,
         () -> {
           reply.set(new PlainHttp(cluster).ask(2, "GET", target, "", ""));
-          return reply.get().status() < 500;
+          // As in hustdb, these failures have the status 404.
+          String error = reply.get().header("Error").orElse("");
+          return reply.get().status() < 500
+              && !List.of("outcome-unknown", "no-quorum").contains(error);
         },
         cluster::logs);
     assertThat(reply.get().status()).as(target).isEqualTo(200);

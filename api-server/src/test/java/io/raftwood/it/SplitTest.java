@@ -7,6 +7,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.raft.Slot;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,7 +105,10 @@ class SplitTest {
 
     cluster.awaitEqualReplicas();
     for (int i = 0; i < cluster.size(); i++) {
-      assertThat(cluster.node(i).data().resolve("seeds")).isEmptyDirectory();
+      // A node deletes the seed after it has started the child.
+      File seeds = cluster.node(i).data().resolve("seeds").toFile();
+      Await.until(
+          "no seed is left", Cluster.READY_LIMIT, () -> seeds.list().length == 0, cluster::logs);
     }
   }
 }

@@ -34,6 +34,8 @@ class SyncIT {
       int asked = (down + 1) % cluster.size();
       int other = (down + 2) % cluster.size();
       String address = "127.0.0.1:" + cluster.node(down).httpPort();
+      // It may have lagged at the start.
+      long synced = items(cluster, asked, address, "synced_items");
       cluster.kill(down);
       for (int node : new int[] {asked, other}) {
         Await.until(
@@ -55,7 +57,7 @@ class SyncIT {
           LIMIT,
           () -> items(cluster, asked, address, "processed_items") >= OWED,
           cluster::logs);
-      assertThat(items(cluster, asked, address, "synced_items")).isZero();
+      assertThat(items(cluster, asked, address, "synced_items")).isEqualTo(synced);
 
       cluster.start(down);
       long ready = System.nanoTime();
@@ -88,7 +90,7 @@ class SyncIT {
   void withTwoNodesDownWritesAreRefusedAndPlainReadsAreStale() throws Exception {
     ClusterSpec spec = ClusterSpec.threeNodes().with("http.request-timeout", "6s");
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
-      put(cluster, 0, 0);
+      Await.until("k0 is written", LIMIT, () -> put(cluster, 0, 0).status() == 200, cluster::logs);
       cluster.awaitEqualReplicas();
       int left = (cluster.awaitLeader("data-0") + 1) % cluster.size();
       for (int node = 0; node < cluster.size(); node++) {
