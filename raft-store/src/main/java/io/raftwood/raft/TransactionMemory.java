@@ -1,6 +1,8 @@
 package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,9 @@ public final class TransactionMemory {
 
   private static final int FORMER_CALL_BYTES_MAX = 35 << 20;
 
+  private static final long FORMER_WORK_MAX =
+      LevelLimits.of(FeatureLevel.RELEASE_1_0).transactionWork();
+
   private final long limit;
   private final BooleanSupplier beyondFormerLimits;
   private final Map<Bytes, Object> shared = new HashMap<>();
@@ -24,10 +29,12 @@ public final class TransactionMemory {
   private long changed;
   private long script;
   private long call;
+  private long formerWork;
 
   /**
-   * The limit spares a transaction that feature level 6 accepts, whose memory the size of a request
-   * bounds: until it is {@code beyondFormerLimits}, or has a longer reply than that level allows.
+   * The limit spares a transaction that stays within the limits of feature level 6, whose memory
+   * the size of a request bounds: until it is {@code beyondFormerLimits}, has a longer reply than
+   * that level allows, or has read more.
    */
   public TransactionMemory(long limit, BooleanSupplier beyondFormerLimits) {
     this.limit = limit;
@@ -54,6 +61,11 @@ public final class TransactionMemory {
   public void holdForCall(long bytes) {
     call += bytes;
     check();
+  }
+
+  /** Adds what feature level 6 charges for a read. */
+  void read(long work) {
+    formerWork += work;
   }
 
   /** The transaction's previous step has ended. */
@@ -84,7 +96,9 @@ public final class TransactionMemory {
 
   private void check() {
     if (changed + script + call > limit
-        && (call > FORMER_CALL_BYTES_MAX || beyondFormerLimits.getAsBoolean())) {
+        && (call > FORMER_CALL_BYTES_MAX
+            || formerWork > FORMER_WORK_MAX
+            || beyondFormerLimits.getAsBoolean())) {
       throw new WorkAccount.ExceededException(true);
     }
   }

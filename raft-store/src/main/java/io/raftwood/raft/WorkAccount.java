@@ -108,11 +108,18 @@ public final class WorkAccount {
 
   /** Charges a row that was read or looked for, or the end of a range. */
   public void row(int keyBytes, int valueBytes) {
-    charge((isLegacy() ? ROW_BYTES : Math.max(ROW_BYTES, keyBytes)) + (long) valueBytes);
+    long price = rowPrice(keyBytes, valueBytes);
+    memory.read(price);
+    charge(price);
+  }
+
+  private long rowPrice(int keyBytes, int valueBytes) {
+    return (isLegacy() ? ROW_BYTES : Math.max(ROW_BYTES, keyBytes)) + (long) valueBytes;
   }
 
   /** Charges a row that the transaction has read or written before, beside copying it. */
-  public void cachedRow(int keyBytes) {
+  public void cachedRow(int keyBytes, int valueBytes) {
+    memory.read(rowPrice(keyBytes, valueBytes));
     charge(Math.max(CACHED_ROW_BYTES, keyBytes));
   }
 

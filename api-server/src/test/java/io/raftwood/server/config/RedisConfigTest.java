@@ -3,6 +3,9 @@ package io.raftwood.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.LevelLimits;
+import io.raftwood.raft.transaction.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,16 @@ class RedisConfigTest {
     assertThatThrownBy(() -> load(flags))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void theWorkLimitRangesFromThatOfRelease1ToWhatALogEntryCarries() {
+    long least = LevelLimits.of(FeatureLevel.RELEASE_1_0).transactionWork();
+
+    assertThat(List.of(least, Transaction.WORK_MAX))
+        .allMatch(limit -> load("redis.work-max=" + limit).workMax() == limit);
+    assertThatThrownBy(() -> load("redis.work-max=" + (Transaction.WORK_MAX + 1)))
+        .isInstanceOf(ConfigException.class);
   }
 
   @Test

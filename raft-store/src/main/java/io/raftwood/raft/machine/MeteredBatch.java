@@ -73,7 +73,7 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     int length = found.isPresent() ? found.get().length() : 0;
     if (own.chargesOnce && own.usage.cacheHits() > hits) {
       long copied = copies ? length : 0;
-      account().cachedRow(key.length());
+      account().cachedRow(key.length(), length);
       account().copied(copied);
       MemoryMeter.use(2 * (key.length() + copied));
     } else {

@@ -110,11 +110,13 @@ class BacklogLimitsTest {
             "getbit bits %d",
             "setrange bits %d x",
             "getrange bits 0 0",
+            "bitcount bits 3 9",
+            "bitpos bits 1 -9",
             "bitfield bits incrby u8 %d 1",
             "bitfield_ro bits get u8 %d",
             "evalsha " + sha + " 0");
 
-    assertThat(multi(7000, i -> calls.get(i % calls.size()).formatted(97 * i)))
+    assertThat(multi(1000 * calls.size(), i -> calls.get(i % calls.size()).formatted(97 * i)))
         .isInstanceOf(RedisReply.Array.class);
   }
 
@@ -268,6 +270,27 @@ class BacklogLimitsTest {
       redis.call("zadd", "z", "2", i + "m".repeat(1 << 20));
     }
     assertThat(call("zremrangebyscore z 1 1")).isEqualTo(number(100));
+  }
+
+  @Test
+  void theMembersThatStayAreWrittenAnewIfThoseThatGoAreTooLarge() {
+    for (int i = 0; i < 42; i++) {
+      redis.call("zadd", "z", "" + i, i + "m".repeat(1 << 20));
+    }
+
+    assertThat(call("zremrangebyrank z 0 -3")).isEqualTo(number(40));
+    assertThat(call("zcount z 40 41")).isEqualTo(call("zcard z")).isEqualTo(number(2));
+  }
+
+  /** Level 6 charges each {@code GETBIT} for the whole value, and so refuses the transaction. */
+  @Test
+  void theRowsThatARequestCarriesCountBeyondTheWorkLimitOfLevel6() {
+    call("setbit bits 8000000 1");
+    String elements = " e".repeat(99_000);
+
+    assertThat(message(multi(421, i -> i < 410 ? "getbit bits 0" : "rpush l" + elements)))
+        .contains("memory");
+    assertThat(call("exists l")).isEqualTo(number(0));
   }
 
   @Test

@@ -107,10 +107,9 @@ public final class WorkLimit {
     return count <= limits.elementsWritten();
   }
 
-  /** How many bytes {@code count} more elements may have together. */
+  /** How many bytes {@code count} more elements may have together, where memory is limited. */
   public long bytesLeftFor(long count) {
-    return Math.min(
-        bytesLeft - count * overhead, (memoryLeft - count * WRITTEN_OVERHEAD) / WRITTEN_COPIES);
+    return Math.min(bytesLeft, (memoryLeft - count * WRITTEN_OVERHEAD) / WRITTEN_COPIES);
   }
 
   /** See {@link WorkAccount#isLegacy}. */

@@ -6,6 +6,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -46,7 +47,7 @@ public final class BitmapCommands {
   /** Bits of a string; both ends are included. Empty if they are the wrong way round. */
   private record BitRange(long first, long last) {
     /** From indexes in units of {@code unitBits}; negative ones count from the end. */
-    static BitRange of(Bytes value, long start, long end, int unitBits) {
+    static BitRange of(FoundKey value, long start, long end, int unitBits) {
       long units = (long) value.length() * Byte.SIZE / unitBits;
       long first = Math.max(0, start < 0 ? units + start : start);
       long last = Math.min(units - 1, Math.max(0, end < 0 ? units + end : end));
@@ -100,20 +101,28 @@ public final class BitmapCommands {
 
   /** {@code key [start end [BYTE | BIT]]}. Like Redis, it ignores the range of an absent key. */
   private static RedisReply bitCount(CommandContext context, Arguments arguments) {
-    Optional<Bytes> value = context.found().key(arguments.key()).map(FoundKey::value);
+    Optional<FoundKey> value = context.found().keyInPlace(arguments.key());
     if (value.isEmpty()) {
       return new RedisReply.Number(0);
     }
     BitRange range = countedRange(value.get(), arguments);
-    context.account().steps((range.lastByte() - range.firstByte() + 1) / BYTES_PER_STEP);
+    Bytes part = examine(context, value.get(), range);
     long count = 0;
     for (int at = range.firstByte(); at <= range.lastByte(); at++) {
-      count += Integer.bitCount(value.get().at(at) & range.mask(at));
+      count += Integer.bitCount(part.at(at - range.firstByte()) & range.mask(at));
     }
     return new RedisReply.Number(count);
   }
 
-  private static BitRange countedRange(Bytes value, Arguments arguments) {
+  /** Charges for the bytes of {@code range}, and copies them. */
+  private static Bytes examine(CommandContext context, FoundKey value, BitRange range) {
+    int length = range.lastByte() - range.firstByte() + 1;
+    context.account().steps(length / BYTES_PER_STEP);
+    MemoryMeter.use(length);
+    return value.value(range.firstByte(), range.lastByte() + 1);
+  }
+
+  private static BitRange countedRange(FoundKey value, Arguments arguments) {
     if (!arguments.hasNext()) {
       return BitRange.of(value, 0, -1, Byte.SIZE);
     }
@@ -134,17 +143,17 @@ public final class BitmapCommands {
     if (bit != 0 && bit != 1) {
       throw RedisSyntaxException.of("The bit argument must be 1 or 0.");
     }
-    Optional<Bytes> value = context.found().key(key).map(FoundKey::value);
+    Optional<FoundKey> value = context.found().keyInPlace(key);
     if (value.isEmpty()) {
       return new RedisReply.Number(-bit);
     }
     // Without an end, the string counts as followed by zeros.
     boolean padded = bit == 0 && arguments.left() < 2;
     BitRange range = searchedRange(value.get(), arguments);
-    context.account().steps((range.lastByte() - range.firstByte() + 1) / BYTES_PER_STEP);
+    Bytes part = examine(context, value.get(), range);
     int inversion = bit == 0 ? 0xff : 0;
     for (int at = range.firstByte(); at <= range.lastByte(); at++) {
-      int hits = (value.get().at(at) ^ inversion) & range.mask(at);
+      int hits = (part.at(at - range.firstByte()) ^ inversion) & range.mask(at);
       if (hits != 0) {
         return new RedisReply.Number(
             (long) at * Byte.SIZE + Integer.numberOfLeadingZeros(hits << 24));
@@ -153,7 +162,7 @@ public final class BitmapCommands {
     return new RedisReply.Number(padded && range.last() >= 0 ? range.last() + 1 : -1);
   }
 
-  private static BitRange searchedRange(Bytes value, Arguments arguments) {
+  private static BitRange searchedRange(FoundKey value, Arguments arguments) {
     if (arguments.left() > 3) {
       throw arguments.syntaxError();
     }

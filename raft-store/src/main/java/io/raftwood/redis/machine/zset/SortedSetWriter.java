@@ -18,6 +18,7 @@ import io.raftwood.redis.SortedSetWrite;
 import io.raftwood.redis.SortedSetWrite.AddReply;
 import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
+import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.List;
@@ -122,32 +123,47 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
       set.drop();
       return new RedisReply.Number(count);
     }
-    Optional<List<Scored>> others = othersIfCheaper(found, range, count);
+    // The few that stay may be large.
+    Optional<List<Scored>> others =
+        count > Math.max(found.size() - count, REMOVED_IN_PLACE)
+            ? others(found, range, count, count * RedisLimits.REPLY_OVERHEAD)
+            : Optional.empty();
     if (others.isPresent()) {
-      set.empty();
-      others.get().forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
-      set.save(removal(range));
+      rewrite(set, others.get(), removal(range));
     } else if (!names.workLimit().mayWrite(count) || seemsTooLarge(members, range)) {
       return LimitErrors.MEMBERS_CHANGED;
     } else if (count > 0) {
-      MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
-      remove(set, members.members(all), removal(range));
+      List<Scored> removed;
+      try {
+        removed = members.members(new MemberSelection(Bytes.EMPTY, range, false, 0, -1));
+      } catch (RefusedException tooLarge) {
+        rewrite(
+            set,
+            others(found, range, count, Long.MAX_VALUE).orElseThrow(() -> tooLarge),
+            removal(range));
+        return new RedisReply.Number(count);
+      }
+      remove(set, removed, removal(range));
     }
     return new RedisReply.Number(count);
   }
 
-  /** The members that stay, if it is better to write them anew than to remove the {@code count}. */
-  private Optional<List<Scored>> othersIfCheaper(FoundObject found, MemberRange range, long count) {
+  /** The members that stay, if they may be written anew and have at most {@code bytesMax}. */
+  private Optional<List<Scored>> others(
+      FoundObject found, MemberRange range, long count, long bytesMax) {
     WorkLimit limit = names.workLimit();
     long kept = found.size() - count;
-    if (!LevelLimits.of(names.context().level()).removesCheaply()
-        || count <= Math.max(kept, REMOVED_IN_PLACE)
-        || !limit.mayWrite(kept)) {
+    if (!LevelLimits.of(names.context().level()).removesCheaply() || !limit.mayWrite(kept)) {
       return Optional.empty();
     }
-    // The few that stay may be large.
-    long bytesMax = Math.min(limit.bytesLeftFor(kept), count * RedisLimits.REPLY_OVERHEAD);
-    return new SortedSet(found, limit).outside(range, count, bytesMax);
+    return new SortedSet(found, limit)
+        .outside(range, count, Math.min(limit.bytesLeftFor(kept), bytesMax));
+  }
+
+  private static void rewrite(StoredObject set, List<Scored> members, EventName event) {
+    set.empty();
+    members.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
+    set.save(event);
   }
 
   private static EventName removal(MemberRange range) {
