@@ -126,7 +126,7 @@ final class StatedRedisLimits {
   }
 
   private static List<StatedLimit> transactions() {
-    String peek = "BITCOUNT value 0 0\r\n";
+    String peek = "BITPOS value 0\r\n";
     String search = request("SSCAN", "none", "0", "MATCH", "[]".repeat(32 * KIB));
     return List.of(
         exact("multi calls", MANY, "at most", n -> multi(n, each(n, i -> "SET t" + i + " v\r\n"))),
@@ -152,14 +152,14 @@ final class StatedRedisLimits {
         largest("multi patterns", () -> multi(500, search.repeat(500))),
         between(
             "multi bytes read if it writes",
-            490,
-            520,
+            61,
+            64,
             TOO_MUCH,
             n -> multi(n + 1, "INCR n\r\n" + peek.repeat(n)).after(set("value", VALUE))),
         between(
             "multi bytes read",
-            490,
-            520,
+            61,
+            64,
             TOO_MUCH,
             n -> multi(n, peek.repeat(n)).after(set("value", VALUE))),
         largest(
@@ -216,7 +216,7 @@ final class StatedRedisLimits {
 
   private static List<StatedLimit> scriptCalls() {
     String calls = "local v = string.rep('x', 2^20) for i = 1, %%d do redis.call(%s) end";
-    String peek = calls.formatted("'bitcount', 'value', 0, 0");
+    String peek = calls.formatted("'bitpos', 'value', 0");
     String rows = "for i = 1, %d do redis.call('set', i, 1) end";
     return List.of(
         between(
@@ -240,14 +240,14 @@ final class StatedRedisLimits {
             eval("EVAL", calls.formatted("'publish', 'c', v"))),
         between(
             "script work of EVAL",
-            490,
-            520,
+            61,
+            64,
             "work limit",
             n -> eval("EVAL", peek).apply(n).after(set("value", VALUE))),
         between(
             "script work of EVAL_RO",
-            63,
-            65,
+            30,
+            33,
             "work limit",
             n -> eval("EVAL_RO", peek).apply(n).after(set("value", VALUE))));
   }

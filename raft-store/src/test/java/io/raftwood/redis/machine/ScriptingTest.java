@@ -77,7 +77,7 @@ class ScriptingTest {
             LimitErrors.SCRIPT_SIZE,
             "local v=string.rep('x',1e6) for i=1,199 do redis.pcall('hset','h',i,v) end",
             RedisErrors.SCRIPT_ROWS,
-            "redis.call('setrange','b',1e6,'x') while true do redis.pcall('bitcount','b',0,0) end",
+            "redis.call('setrange','b',1e6,'x') while true do redis.pcall('bitpos','b',0) end",
             RedisErrors.SCRIPT_WORK)
         .forEach(
             (script, error) -> {
