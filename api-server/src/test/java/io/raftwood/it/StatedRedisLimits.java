@@ -217,7 +217,8 @@ final class StatedRedisLimits {
   private static List<StatedLimit> scriptCalls() {
     String calls = "local v = string.rep('x', 2^20) for i = 1, %%d do redis.call(%s) end";
     String peek = calls.formatted("'bitpos', 'value', 0");
-    String rows = "for i = 1, %d do redis.call('set', i, 1) end";
+    // Each size has keys of its own: one that exists takes fewer rows.
+    String rows = "for i = 1, %1$d do redis.call('set', %1$d0 + i, 1) end";
     return List.of(
         between(
             "script arguments",
@@ -231,7 +232,7 @@ final class StatedRedisLimits {
             66,
             "memory limit",
             eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
-        between("script rows", 330_000, 500_000, "memory limit", eval("EVAL", rows)),
+        between("script rows", 330_000, 450_000, "memory limit", eval("EVAL", rows)),
         between(
             "script messages",
             11,
