@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
@@ -123,7 +124,9 @@ final class ListingCommands {
 
   /** Whole slots, with the cursors of a {@code SCAN} that a client sends by itself. */
   private RedisReply scan(RedisListing.Scan scan) {
-
+    boolean strings = scan.listsStrings();
+    boolean objects = scan.listsObjects();
+    Optional<ObjectType> type = scan.objectType();
     Bytes prefix = prefix(scan.pattern());
     ScannedNames matching = new ScannedNames(scan.from(), MemoryMeter::use);
     AtomicLong looked = new AtomicLong();
@@ -139,11 +142,11 @@ final class ListingCommands {
               }
               return true;
             };
-        if (scan.listsStrings()) {
+        if (strings) {
           names.strings(slot, taker);
         }
-        if (scan.listsObjects()) {
-          names.objects(slot, scan.objectType(), taker);
+        if (objects) {
+          names.objects(slot, type, taker);
         }
         if (looked.get() >= scan.wanted()) {
           matching.endAt(ScanPosition.at(slot + 1));

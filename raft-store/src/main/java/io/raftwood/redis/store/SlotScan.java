@@ -27,7 +27,6 @@ import java.util.function.LongConsumer;
  * then the objects of the same slots. For one command.
  */
 final class SlotScan {
-
   /** The extra keys read beyond the count, to see whether the last slot has ended. */
   private static final int SPARE = 10;
 
@@ -60,7 +59,6 @@ final class SlotScan {
       RequestOptions options,
       LongConsumer memory) {
     SlotScan step = new SlotScan(groups, scan, options, memory);
-
     CompletableFuture<Void> keys =
         scan.listsStrings() ? StepLoop.run(step::page) : CompletableFuture.completedFuture(null);
     return keys.thenCompose(
