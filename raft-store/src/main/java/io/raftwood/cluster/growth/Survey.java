@@ -5,13 +5,16 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.raft.Crossings;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SlotRange;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
  * The cluster state that growth planning needs. Methods that return text describe an obstacle.
@@ -19,12 +22,26 @@ import java.util.TreeMap;
  * @param nodes those that have responded, by name
  * @param leaders nodes by group
  * @param placed the groups whose configuration is as the map wants it
+ * @param guard empty below feature level 7, where the nodes report their own counts
  */
 public record Survey(
-    ClusterMap map, Map<String, NodeUsage> nodes, Map<String, String> leaders, Set<String> placed) {
+    ClusterMap map,
+    Map<String, NodeUsage> nodes,
+    Map<String, String> leaders,
+    Set<String> placed,
+    SplitGuard guard) {
+  /** A survey with an empty guard. */
+  public Survey(
+      ClusterMap map,
+      Map<String, NodeUsage> nodes,
+      Map<String, String> leaders,
+      Set<String> placed) {
+    this(map, nodes, leaders, placed, SplitGuard.EMPTY);
+  }
+
   /** A copy of these observations with another map. */
   public Survey on(ClusterMap other) {
-    return new Survey(other, nodes, leaders, placed);
+    return new Survey(other, nodes, leaders, placed, guard);
   }
 
   /** The replicas of {@code group}, by node. */
@@ -122,11 +139,37 @@ public record Survey(
   }
 
   private Optional<String> crossings(int cut) {
+    List<SeenRequest> broken = brokenAt(cut);
+    return broken.isEmpty()
+        ? guard.failure()
+        : Optional.of(
+            ("a split at slot %d would break requests that use keys on both sides: %s."
+                    + " Give such keys a common hash tag ('raftwood admin hash-tags') and run"
+                    + " 'raftwood admin guard clear', or use --force")
+                .formatted(cut, SeenRequest.describe(broken)));
+  }
+
+  /** The requests that were seen, and that a split at {@code cut} would break. */
+  public List<SeenRequest> brokenAt(int cut) {
+    return brokenAt(cut, database -> OptionalInt.empty());
+  }
+
+  /** The same if the databases were pinned to the slots that {@code pins} gives. */
+  public List<SeenRequest> brokenAt(int cut, IntFunction<OptionalInt> pins) {
+    SlotRange group =
+        map.dataGroups().stream()
+            .map(GroupRecord::slots)
+            .filter(slots -> slots.contains(cut))
+            .findFirst()
+            .orElseThrow();
+    List<SeenRequest> broken =
+        new ArrayList<>(guard.brokenAt(group, cut, map.sharding().rule(), pins));
     Map<String, Long> counts = new TreeMap<>();
     nodes.values().stream()
         .flatMap(node -> node.crossings().stream())
         .filter(crossing -> crossing.cut() == cut)
         .forEach(crossing -> counts.merge(crossing.command(), crossing.count(), Long::sum));
-    return counts.isEmpty() ? Optional.empty() : Optional.of(Crossings.refusal(cut, counts));
+    counts.forEach((command, count) -> broken.add(new SeenRequest(command, List.of(0), count)));
+    return broken;
   }
 }
