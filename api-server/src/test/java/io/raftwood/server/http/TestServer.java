@@ -8,6 +8,7 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -141,6 +142,11 @@ public final class TestServer implements AutoCloseable {
         .meta()
         .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash))
         .join();
+  }
+
+  /** From now on the user {@code name} has only {@code databases}. */
+  public void confine(String name, DatabaseSet databases) {
+    admin.meta().propose(new ClusterCommand.ConfineUser(name, databases)).join();
   }
 
   /** From now on the node has the present users only, as after a crash without a majority. */

@@ -11,6 +11,7 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
@@ -210,17 +211,42 @@ public sealed interface ClusterCommand {
    * @param name the user's name
    * @param roles what the user may do; with {@link UserRule#PASSWORD} the present roles stay
    * @param password hashed by the proposer, who also drew the salt
+   * @param databases empty to keep the present ones; a new user then gets all
    */
-  record PutUser(UserRule rule, String name, Set<Role> roles, PasswordHash password)
+  record PutUser(
+      UserRule rule,
+      String name,
+      Set<Role> roles,
+      PasswordHash password,
+      Optional<DatabaseSet> databases)
       implements ClusterCommand {
     public PutUser {
       UserRecord.checkName(name);
       roles = UserRecord.checkedRoles(roles);
+      databases.ifPresent(UserRecord::checkDatabases);
+    }
+
+    /** A command that names no databases. */
+    public PutUser(UserRule rule, String name, Set<Role> roles, PasswordHash password) {
+      this(rule, name, roles, password, Optional.empty());
     }
 
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.putUser(this);
+    }
+  }
+
+  /** Replaces a user's databases, and keeps the password and the roles. */
+  record ConfineUser(String name, DatabaseSet databases) implements ClusterCommand {
+    public ConfineUser {
+      UserRecord.checkName(name);
+      UserRecord.checkDatabases(databases);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.confineUser(this);
     }
   }
 
@@ -433,6 +459,8 @@ public sealed interface ClusterCommand {
     R recoverCluster(RecoverCluster command);
 
     R putUser(PutUser command);
+
+    R confineUser(ConfineUser command);
 
     R removeUser(RemoveUser command);
 

@@ -20,6 +20,7 @@ import io.raftwood.cluster.command.ClusterCommand.AddNode;
 import io.raftwood.cluster.command.ClusterCommand.BeginCacheEpoch;
 import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterCommand.ChangePlacement;
+import io.raftwood.cluster.command.ClusterCommand.ConfineUser;
 import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
 import io.raftwood.cluster.command.ClusterCommand.FormCluster;
 import io.raftwood.cluster.command.ClusterCommand.IssueTableId;
@@ -38,6 +39,7 @@ import io.raftwood.cluster.command.ClusterCommand.SetRule;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
@@ -48,6 +50,8 @@ import java.util.Optional;
 public final class ClusterCommandCodec {
   private static final int CERTIFICATES_LEVEL = FeatureLevel.REDIS_STRINGS;
   private static final int REVOKE_CERTIFICATES = 28;
+  private static final int PUT_CONFINED_USER = 29;
+  private static final int CONFINE_USER = 30;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -93,15 +97,15 @@ public final class ClusterCommandCodec {
                       f.list(ChangePlacement::marks, MARK),
                       f.list(ChangePlacement::groups, PREFERENCE),
                       f.counter(ChangePlacement::expectedEpoch)))
+          .add(20, PutUser.class, user -> user.databases().isEmpty(), f -> user(f, false))
+          .add(PUT_CONFINED_USER, PutUser.class, f -> user(f, true))
           .add(
-              20,
-              PutUser.class,
+              CONFINE_USER,
+              ConfineUser.class,
               f ->
-                  new PutUser(
-                      f.oneOf(PutUser::rule, List.of(UserRule.values())),
-                      f.text(PutUser::name),
-                      Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
-                      f.field(PutUser::password, PasswordHash.LAYOUT)))
+                  new ConfineUser(
+                      f.text(ConfineUser::name),
+                      f.field(ConfineUser::databases, DatabaseSet.LAYOUT)))
           .add(21, RemoveUser.class, f -> new RemoveUser(f.text(RemoveUser::name)))
           .add(22, IssueTableId.class, f -> new IssueTableId(f.counter(IssueTableId::id)))
           .add(
@@ -201,7 +205,21 @@ public final class ClusterCommandCodec {
     if (tag >= CHANGE_SPLIT) {
       return Ownership.LEVEL;
     }
+    if (tag == PUT_CONFINED_USER || tag == CONFINE_USER) {
+      return FeatureLevel.RELEASE_1_1;
+    }
     return tag == REVOKE_CERTIFICATES ? CERTIFICATES_LEVEL : FeatureLevel.FIRST;
+  }
+
+  private static PutUser user(Fields<PutUser> f, boolean withDatabases) {
+    return new PutUser(
+        f.oneOf(PutUser::rule, List.of(UserRule.values())),
+        f.text(PutUser::name),
+        Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
+        f.field(PutUser::password, PasswordHash.LAYOUT),
+        withDatabases
+            ? Optional.of(f.field(user -> user.databases().orElseThrow(), DatabaseSet.LAYOUT))
+            : Optional.empty());
   }
 
   private static RecoverCluster recovery(Fields<RecoverCluster> f, boolean withSharding) {

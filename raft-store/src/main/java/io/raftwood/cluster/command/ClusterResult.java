@@ -60,7 +60,9 @@ public sealed interface ClusterResult {
     /** Nobody would be an admin any more. */
     LAST_ADMIN,
     /** There are {@link Users#COUNT_MAX} users. */
-    TOO_MANY
+    TOO_MANY,
+    /** An admin would lack a database. */
+    CONFINED_ADMIN
   }
 
   /** The id of the slot table was not issued, or is not good. */

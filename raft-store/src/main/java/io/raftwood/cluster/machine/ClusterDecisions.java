@@ -80,6 +80,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
+  public ClusterResult confineUser(ClusterCommand.ConfineUser command) {
+    return users.confine(command);
+  }
+
+  @Override
   public ClusterResult putUser(ClusterCommand.PutUser command) {
     return users.put(command);
   }

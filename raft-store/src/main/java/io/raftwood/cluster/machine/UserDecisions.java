@@ -8,6 +8,7 @@ import io.raftwood.cluster.command.ClusterResult.UserRefusal;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.DatabaseSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,8 +36,15 @@ final class UserDecisions {
         new UserRecord(
             command.name(),
             keepsRoles ? present.orElseThrow().roles() : command.roles(),
+            command
+                .databases()
+                .or(() -> present.map(UserRecord::databases))
+                .orElse(DatabaseSet.ALL),
             command.password(),
             revision);
+    if (written.may(Role.ADMIN) && !written.databases().isAll()) {
+      return new ClusterResult.UserRefused(UserRefusal.CONFINED_ADMIN);
+    }
     List<UserRecord> others = without(users, command.name());
     if (present.isPresent() && noAdmin(others) && !written.may(Role.ADMIN)) {
       return new ClusterResult.UserRefused(UserRefusal.LAST_ADMIN);
@@ -71,6 +79,22 @@ final class UserDecisions {
     }
     boolean full = present.isEmpty() && users.list().size() >= Users.COUNT_MAX;
     return full ? Optional.of(UserRefusal.TOO_MANY) : Optional.empty();
+  }
+
+  ClusterResult confine(ClusterCommand.ConfineUser command) {
+    return state
+        .users()
+        .find(command.name())
+        .map(
+            user ->
+                put(
+                    new ClusterCommand.PutUser(
+                        UserRule.ANY,
+                        user.name(),
+                        user.roles(),
+                        user.password(),
+                        Optional.of(command.databases()))))
+        .orElse(new ClusterResult.UserRefused(UserRefusal.ABSENT));
   }
 
   ClusterResult remove(ClusterCommand.RemoveUser command) {

@@ -1,25 +1,33 @@
 package io.raftwood.cluster.user;
 
+import io.raftwood.kv.DatabaseSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A user of the HTTP port.
+ * A user of the HTTP and Redis ports.
  *
  * @param name 1..64 characters of {@code A-Z a-z 0-9 _ . @ -}
  * @param roles what the user may do; at least one
+ * @param databases where the roles apply; at least one, and all for an admin
  * @param password as it is kept
- * @param version the meta group's revision that wrote this record: another password or other roles
- *     have another version
+ * @param version the meta group's revision that wrote this record: it differs after every change
  */
-public record UserRecord(String name, Set<Role> roles, PasswordHash password, long version) {
+public record UserRecord(
+    String name, Set<Role> roles, DatabaseSet databases, PasswordHash password, long version) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.@-]{1,64}");
 
   public UserRecord {
     checkName(name);
     roles = checkedRoles(roles);
+    checkDatabases(databases);
+  }
+
+  /** A user of all databases. */
+  public UserRecord(String name, Set<Role> roles, PasswordHash password, long version) {
+    this(name, roles, DatabaseSet.ALL, password, version);
   }
 
   public static boolean isName(String name) {
@@ -35,6 +43,13 @@ public record UserRecord(String name, Set<Role> roles, PasswordHash password, lo
     if (!isName(name)) {
       throw new IllegalArgumentException(
           "a user's name has 1..64 characters of A-Z a-z 0-9 _ . @ -");
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if there is no database. */
+  public static void checkDatabases(DatabaseSet databases) {
+    if (databases.equals(DatabaseSet.NONE)) {
+      throw new IllegalArgumentException("a user needs a database");
     }
   }
 

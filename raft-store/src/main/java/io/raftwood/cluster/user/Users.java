@@ -3,6 +3,7 @@ package io.raftwood.cluster.user;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,13 +26,23 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
   /** The maximum number of users. */
   public static final int COUNT_MAX = 1_000;
 
+  /** Set among the roles if databases follow. A build that would ignore them rejects this bit. */
+  private static final int CONFINED = 0x80;
+
   private static final Layout<UserRecord> USER =
-      f ->
-          new UserRecord(
-              f.text(UserRecord::name),
-              Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
-              f.field(UserRecord::password, PasswordHash.LAYOUT),
-              f.counter(UserRecord::version));
+      f -> {
+        String name = f.text(UserRecord::name);
+        int bits =
+            f.u8(user -> Role.bits(user.roles()) | (user.databases().isAll() ? 0 : CONFINED));
+        return new UserRecord(
+            name,
+            Role.ofBits(bits & ~CONFINED),
+            (bits & CONFINED) == 0
+                ? DatabaseSet.ALL
+                : f.field(UserRecord::databases, DatabaseSet.LAYOUT),
+            f.field(UserRecord::password, PasswordHash.LAYOUT),
+            f.counter(UserRecord::version));
+      };
 
   private static final Layout<Users> LAYOUT =
       Layout.inFormat(1, f -> new Users(f.counter(Users::version), f.list(Users::list, USER)));

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.DatabaseSet;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +13,8 @@ import javax.net.ssl.SSLSession;
 
 /**
  * The user of a connection: the last one to log in on it, else the user of the client certificate.
- * A user who is removed, or whose password or roles change, has to log in again, unless the
- * certificate identifies the same user. For one thread at a time.
+ * A user who is removed, or whose password, roles or databases change, has to log in again, unless
+ * the certificate identifies the same user. For one thread at a time.
  */
 public final class ConnectionUser {
   private final boolean asked;
@@ -59,6 +60,16 @@ public final class ConnectionUser {
   public boolean may(Role role) {
     return (!readOnly || role == Role.READ)
         && (!asked || current().filter(known -> known.may(role)).isPresent());
+  }
+
+  /** The databases in which the roles apply; none while the user is not known. */
+  public DatabaseSet databases() {
+    return asked ? current().map(UserRecord::databases).orElse(DatabaseSet.NONE) : DatabaseSet.ALL;
+  }
+
+  /** Whether {@code database} is one of the {@link #databases}. */
+  public boolean mayUse(int database) {
+    return databases().contains(database);
   }
 
   /** From now on no role but {@link Role#READ} counts, whoever logs in. */
