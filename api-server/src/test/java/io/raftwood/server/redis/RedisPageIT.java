@@ -8,9 +8,9 @@ import io.raftwood.fixtures.FreePorts;
 import io.raftwood.redis.machine.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,9 +26,9 @@ class RedisPageIT {
     try (redis;
         RespClient client = new RespClient(port)) {
       assumeTrue(client.ask("INFO").contains("redis_version:7.0."), "this Redis is not 7.0");
-      List<String> all = new ArrayList<>(RedisPageTest.commands(client));
-      // Redis has it only when it runs as a Sentinel.
-      all.add("SENTINEL");
+      Set<String> all = new HashSet<>(RedisPageTest.commands(client));
+      // SENTINEL, and the commands of later versions.
+      all.addAll(RedisPageTest.supported());
       assertThat(RedisPageTest.listed(reply -> true)).containsExactlyInAnyOrderElementsOf(all);
     }
   }

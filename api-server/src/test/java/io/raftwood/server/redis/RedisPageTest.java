@@ -25,9 +25,12 @@ class RedisPageTest {
   void itNamesEveryCommandThatThereIs() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {
-      assertThat(listed(NO.asMatchPredicate().negate()))
-          .containsExactlyInAnyOrderElementsOf(commands(client));
+      assertThat(supported()).containsExactlyInAnyOrderElementsOf(commands(client));
     }
+  }
+
+  static List<String> supported() throws IOException {
+    return listed(NO.asMatchPredicate().negate());
   }
 
   /** The commands in the rows whose second column is such an {@code reply}. */

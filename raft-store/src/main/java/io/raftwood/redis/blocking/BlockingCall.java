@@ -65,7 +65,7 @@ public record BlockingCall(
                         command.invocation().database(),
                         read.keys().get(i),
                         inGroup ? Awaited.Kind.GROUP_ENTRY : Awaited.Kind.ENTRY,
-                        read.reader().map(StreamRead.Reader::group).orElse(read.ids().get(i))))
+                        read.reader().map(StreamRead.Reader::group).orElse(read.awaitedAfter(i))))
             // Sorted, repetitions are found without hashing a long group name once for each key.
             .sorted()
             .distinct()

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
@@ -31,6 +32,7 @@ import io.raftwood.redis.machine.stream.StreamGroupCommands;
 import io.raftwood.redis.machine.stream.StreamInfoCommands;
 import io.raftwood.redis.machine.stream.StreamReadCommands;
 import io.raftwood.redis.machine.string.BitmapCommands;
+import io.raftwood.redis.machine.string.ConditionalCommands;
 import io.raftwood.redis.machine.string.HyperLogLogCommands;
 import io.raftwood.redis.machine.string.LcsCommand;
 import io.raftwood.redis.syntax.Arguments;
@@ -65,6 +67,7 @@ public final class CommandTable {
               PendingCommands.ALL,
               ClaimCommands.ALL,
               BitmapCommands.ALL,
+              ConditionalCommands.ALL,
               HyperLogLogCommands.ALL,
               GeoCommands.ALL,
               BlockingCommands.ALL,
@@ -90,28 +93,27 @@ public final class CommandTable {
 
   private static final List<CommandSignature> FORMS =
       BY_NAME.values().stream()
-          .map(CommandSpec::form)
+          .map(spec -> NewerOptions.form(spec.form().name()).orElse(spec.form()))
           .sorted(Comparator.comparing(CommandSignature::name))
           .toList();
 
   /** The table as a running command sees it. */
-  static final CommandContext.Commands COMMANDS =
-      new CommandContext.Commands() {
-        @Override
-        public Optional<CommandSpec> find(String name, List<Bytes> arguments) {
-          return CommandTable.find(name, arguments);
-        }
+  record AtLevel(int level) implements CommandContext.Commands {
+    @Override
+    public Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+      return CommandTable.find(name, arguments, level);
+    }
 
-        @Override
-        public RedisReply write(ApplyContext context, RedisWrite command) {
-          return command.dispatch(new KeyWriter(context));
-        }
+    @Override
+    public RedisReply write(ApplyContext context, RedisWrite command) {
+      return command.dispatch(new KeyWriter(context));
+    }
 
-        @Override
-        public RedisReply read(QueryContext context, RedisRead command) {
-          return command.dispatch(new KeyReader(context));
-        }
-      };
+    @Override
+    public RedisReply read(QueryContext context, RedisRead command) {
+      return command.dispatch(new KeyReader(context));
+    }
+  }
 
   private CommandTable() {}
 
@@ -138,7 +140,7 @@ public final class CommandTable {
    * Like {@link #parse(List)}, but in {@code database}, with {@code name} already in lower case.
    */
   public static Optional<RedisCommand> parse(String name, List<Bytes> arguments, int database) {
-    return find(name, arguments)
+    return find(name, arguments, FeatureLevel.NEWEST)
         .map(
             spec ->
                 name.equals("copy")
@@ -169,16 +171,20 @@ public final class CommandTable {
   }
 
   /** Finds a command that a node has sent to a replica, including internal ones. */
-  static Optional<CommandSpec> findSent(List<Bytes> arguments) {
+  static Optional<CommandSpec> findSent(List<Bytes> arguments, int level) {
     String name = Arguments.lower(arguments.get(0));
-    return find(name, arguments).or(() -> Optional.ofNullable(INTERNAL.get(name)));
+    return find(name, arguments, level).or(() -> Optional.ofNullable(INTERNAL.get(name)));
   }
 
   static Optional<CommandSpec> find(List<Bytes> arguments) {
-    return find(Arguments.lower(arguments.get(0)), arguments);
+    return find(Arguments.lower(arguments.get(0)), arguments, FeatureLevel.NEWEST);
   }
 
-  static Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+  private static Optional<CommandSpec> find(String name, List<Bytes> arguments, int level) {
+    Optional<CommandSpec> newer = NewerOptions.find(name, arguments, level);
+    if (newer.isPresent()) {
+      return newer;
+    }
     if (arguments.size() > 1 && WITH_SUBCOMMANDS.contains(name)) {
       return Optional.ofNullable(BY_NAME.get(name + "|" + Arguments.lower(arguments.get(1))));
     }

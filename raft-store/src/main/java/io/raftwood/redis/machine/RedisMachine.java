@@ -8,6 +8,7 @@ import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
@@ -42,6 +43,7 @@ import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.key.DatabaseCommands;
 import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.storage.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +101,7 @@ public final class RedisMachine implements TransactionalMachine {
       return CROWDED;
     }
     Function<ApplyContext, RedisReply> write =
-        decode(AllowanceCodec.unmarked(command), nextRevision);
+        decode(AllowanceCodec.unmarked(command), context.level(), nextRevision);
     // The steps of a large transaction share its account, and are undone together.
     return encode(
         context.level(),
@@ -128,7 +130,7 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private Function<ApplyContext, RedisReply> decode(
-      Bytes command, Supplier<ApplyContext> nextRevision) {
+      Bytes command, int level, Supplier<ApplyContext> nextRevision) {
     if (!InvocationCodec.isInvocation(command)) {
       Wrapped inner = unwrap(command);
       RedisWrite write = RedisWriteCodec.decode(inner.payload());
@@ -137,9 +139,9 @@ public final class RedisMachine implements TransactionalMachine {
     }
     try {
       Invocation invocation = InvocationCodec.decode(command);
-      CommandSpec spec = spec(invocation);
+      CommandSpec spec = spec(invocation, level);
       return context ->
-          new CommandContext(CommandTable.COMMANDS, invocation, context, nextRevision)
+          new CommandContext(new CommandTable.AtLevel(level), invocation, context, nextRevision)
               .run(spec, crossings);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
@@ -153,15 +155,18 @@ public final class RedisMachine implements TransactionalMachine {
         .orElseGet(() -> new Wrapped(0, RedisCommand.FAMILY, command));
   }
 
-  private static CommandSpec spec(Invocation invocation) {
-    return CommandTable.findSent(invocation.arguments())
+  private static CommandSpec spec(Invocation invocation, int level) {
+    return CommandTable.findSent(invocation.arguments(), level)
         .orElseThrow(() -> new MalformedBytesException("the command's name is unknown"));
   }
 
   /** The entry of a generic command; empty if {@code payload} cannot be read. */
   private static Optional<CommandSpec> specOf(Bytes payload) {
     try {
-      return CommandTable.findSent(InvocationCodec.decodeName(payload).arguments());
+      List<Bytes> name = InvocationCodec.decodeName(payload).arguments();
+      boolean byOptions = NewerOptions.form(Arguments.lower(name.get(0))).isPresent();
+      return CommandTable.findSent(
+          byOptions ? InvocationCodec.decode(payload).arguments() : name, FeatureLevel.NEWEST);
     } catch (MalformedBytesException e) {
       return Optional.empty();
     }
@@ -252,13 +257,15 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private RedisReply query(QueryContext context, Invocation invocation) {
-    CommandSpec spec = spec(invocation);
+    CommandSpec spec = spec(invocation, context.level());
     boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
     return replyMetered(
         context,
         brief,
         brief,
-        view -> new CommandContext(CommandTable.COMMANDS, invocation, view).run(spec, crossings));
+        view ->
+            new CommandContext(new CommandTable.AtLevel(context.level()), invocation, view)
+                .run(spec, crossings));
   }
 
   private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {

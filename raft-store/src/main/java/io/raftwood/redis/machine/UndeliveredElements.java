@@ -61,7 +61,9 @@ public final class UndeliveredElements implements StorageSnapshot {
         context.with(MeteredBatch.ofCommand(context.batch(), WorkAccount.of(Long.MAX_VALUE)));
     Invocation any = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
     new StoredReceipts(
-            new CommandContext(CommandTable.COMMANDS, any, unlimited, () -> unlimited), owner)
+            new CommandContext(
+                new CommandTable.AtLevel(unlimited.level()), any, unlimited, () -> unlimited),
+            owner)
         .removeBelow(Long.MAX_VALUE, true, () -> true);
   }
 

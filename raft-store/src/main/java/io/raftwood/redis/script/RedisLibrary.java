@@ -9,14 +9,20 @@ import io.raftwood.lua.Numbers;
 import io.raftwood.lua.Values;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The global {@code redis} of scripts. What its functions charge is part of the log's format. */
 final class RedisLibrary {
-  static final LuaTable TABLE = table();
+  static final Map<RedisVersion, LuaTable> TABLES =
+      Stream.of(RedisVersion.values())
+          .collect(Collectors.toUnmodifiableMap(version -> version, RedisLibrary::table));
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
   private static final Object[] NOTHING = {};
@@ -31,7 +37,7 @@ final class RedisLibrary {
 
   private RedisLibrary() {}
 
-  private static LuaTable table() {
+  private static LuaTable table(RedisVersion version) {
     LuaTable redis =
         new LuaTable(Budget.unlimited())
             .define("call", arguments -> call(arguments, true))
@@ -53,8 +59,8 @@ final class RedisLibrary {
       redis.put(targets.get(i), (double) i);
     }
     redis.put("REPL_SLAVE", redis.get("REPL_REPLICA"));
-    redis.put("REDIS_VERSION", "7.0.15");
-    redis.put("REDIS_VERSION_NUM", (double) 0x07000f);
+    redis.put("REDIS_VERSION", version.text());
+    redis.put("REDIS_VERSION_NUM", (double) version.number());
     return redis.freeze();
   }
 

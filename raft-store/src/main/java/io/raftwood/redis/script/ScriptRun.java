@@ -7,6 +7,7 @@ import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Values;
 import io.raftwood.lua.library.Sandbox;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ public final class ScriptRun {
 
     /** Whether there is such a command. */
     boolean knows(List<Bytes> arguments);
+
+    RedisVersion version();
   }
 
   /** A run that charges its steps and allocations to {@code budget}. */
@@ -43,7 +46,13 @@ public final class ScriptRun {
    */
   public RedisReply run(Script script, List<Bytes> keys, List<Bytes> arguments, long seed) {
     Map<String, Object> globals =
-        Map.of("KEYS", strings(keys), "ARGV", strings(arguments), "redis", RedisLibrary.TABLE);
+        Map.of(
+            "KEYS",
+            strings(keys),
+            "ARGV",
+            strings(arguments),
+            "redis",
+            RedisLibrary.TABLES.get(host.version()));
     try {
       Object result = Sandbox.run(script.chunk(), globals, budget, seed, this);
       return new LuaToReply(budget, resp3, maxReplyBytes).convert(result);

@@ -103,6 +103,24 @@ public record StreamRead(
     return Arguments.lower(call.get(0)).startsWith("xread");
   }
 
+  /** Whether {@code call} is a valid {@code XREAD} with the ID {@code +}. */
+  public static boolean asksForLastEntry(List<Bytes> call) {
+    try {
+      return hasPlus(call) && hasPlus(parse(call).ids());
+    } catch (RedisSyntaxException e) {
+      return false;
+    }
+  }
+
+  private static boolean hasPlus(List<Bytes> arguments) {
+    return arguments.stream().anyMatch(each -> StreamArguments.is(each, '+'));
+  }
+
+  /** The ID that a new entry of stream {@code index} must follow; any will do for {@code +}. */
+  public Bytes awaitedAfter(int index) {
+    return StreamArguments.is(ids.get(index), '+') ? Bytes.utf8("0") : ids.get(index);
+  }
+
   /** Whether it is an {@code XREAD} with a {@code $}, which must be fixed before a wait. */
   public boolean hasLatest() {
     return reader.isEmpty() && ids.stream().anyMatch(id -> StreamArguments.is(id, '$'));

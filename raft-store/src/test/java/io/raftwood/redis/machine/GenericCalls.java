@@ -176,7 +176,8 @@ record GenericCalls(SplittableRandom random, String template) {
   private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs|lpos|lm|.pop|linsert).*");
 
   private static Map<String, String> parts(String... own) {
-    return Stream.concat(Stream.of(own), StreamCalls.PARTS.stream())
+    return Stream.of(List.of(own), StreamCalls.PARTS, NewerCalls.PARTS)
+        .flatMap(List::stream)
         .map(part -> part.split("=", 2))
         .collect(Collectors.toMap(part -> part[0], part -> part[1]));
   }

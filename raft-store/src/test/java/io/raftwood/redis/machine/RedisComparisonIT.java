@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.bytes.Bytes;
@@ -31,9 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random calls, answered as Redis 7.0 answers them. {@code -Draftwood.redis.calls=1000000} makes
- * more of them, {@code -Draftwood.redis.seed=N} others. A difference is shown by the fewest calls
- * that lead to it.
+ * Random calls, answered as Redis 7.0 answers them, and {@link NewerCalls} as Redis 8 or Valkey 9
+ * do. {@code -Draftwood.redis.calls=1000000} makes more of them, {@code -Draftwood.redis.seed=N}
+ * others. A difference is shown by the fewest calls that lead to it.
  */
 class RedisComparisonIT {
   private static final int CALLS = Integer.getInteger("raftwood.redis.calls", 8_000);
@@ -76,6 +77,8 @@ class RedisComparisonIT {
 
   @TempDir Path directory;
   private boolean inScripts;
+  private Optional<Path> program = RedisServer.program();
+  private boolean newer;
 
   /** Whether the calls bring their own extreme arguments, and have neither sums nor times. */
   private boolean exact;
@@ -138,6 +141,24 @@ class RedisComparisonIT {
     compare(new DatabaseCalls(new SplittableRandom(SEED))::next, CALLS / 2);
   }
 
+  @Test
+  void repliesAsNewerServersDo() {
+    newer = true;
+    exact = true;
+    assertAll(NewerCalls.ALL.stream().map(calls -> () -> compareNewer(calls)));
+  }
+
+  private void compareNewer(NewerCalls calls) throws IOException {
+    program = RedisServer.program(calls.server());
+    GenericCalls random = new GenericCalls(new SplittableRandom(SEED), calls.template());
+    int count = CALLS / NewerCalls.ALL.size();
+    inScripts = false;
+    compare(random::next, count);
+    inScripts = true;
+    compare(random::next, count / 5);
+    System.out.printf("%s: %d calls as in %s%n", calls.name(), count + count / 5, calls.server());
+  }
+
   private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
@@ -159,7 +180,6 @@ class RedisComparisonIT {
   private void compare(Supplier<List<Bytes>> ordinary, int count) throws IOException {
     ExtremeArguments extreme = new ExtremeArguments(new SplittableRandom(SEED));
     Supplier<List<Bytes>> random = exact ? ordinary : () -> extreme.comparable(ordinary.get());
-    Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();
     try (RedisServer redis = RedisServer.start(program.get(), directory)) {
@@ -311,13 +331,17 @@ class RedisComparisonIT {
   }
 
   /** Redis has orders of its own, chooses others, and its cursors are other numbers. */
-  private static RedisReply comparable(List<Bytes> call, RedisReply response) {
+  private RedisReply comparable(List<Bytes> call, RedisReply response) {
     String name = call.get(0).toUtf8();
     RedisReply reply = FirstProtocol.of(response);
+    if (newer && reply instanceof RedisReply.Error error) {
+      // Valkey leaves that name out.
+      return new RedisReply.Error(error.code(), error.message().replace("Redis ", ""));
+    }
     if (name.endsWith("scan") && reply instanceof RedisReply.Array step) {
       assertThat(step.replies()).hasSize(2);
       return call.contains(Bytes.utf8("1000"))
-          ? ordered(name, step.replies().get(1))
+          ? ordered(call.contains(Bytes.utf8("novalues")) ? "hkeys" : name, step.replies().get(1))
           : RedisReply.OK;
     }
     if (name.equals("object") && reply instanceof RedisReply.Bulk) {
@@ -325,8 +349,13 @@ class RedisComparisonIT {
       return RedisReply.OK;
     }
     if (name.startsWith("x")) {
-      return StreamCalls.comparable(name, reply);
+      return StreamCalls.comparable(name, newer ? reply : StreamCalls.withoutNewerFields(reply));
     }
+    return comparableElements(call, reply);
+  }
+
+  private static RedisReply comparableElements(List<Bytes> call, RedisReply reply) {
+    String name = call.get(0).toUtf8();
     if (CHOOSING.contains(name)) {
       return reply instanceof RedisReply.Array chosen
           ? new RedisReply.Number(chosen.replies().size())

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
@@ -52,6 +53,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -106,6 +108,16 @@ class RedisMachinePropertyTest {
     ordinary.add(new GenericCalls(random, template)::next);
     playRounds(GenericCommand.FIRST_LEVEL, ROUNDS / 5 + 1);
     assertThat(drawn).containsAll(commands.stream().map(spec -> spec.form().name()).toList());
+  }
+
+  @Test
+  void noNewerCallThrowsOrWorksUnpaid() {
+    for (NewerCalls calls : NewerCalls.ALL) {
+      ordinary.clear();
+      ordinary.add(new GenericCalls(random, calls.template())::next);
+      playRounds(FeatureLevel.NEWEST, ROUNDS / 20 + 1);
+    }
+    assertThat(drawn).contains("delex", "delifeq", "digest", "zrank", "hscan", "xread");
   }
 
   static List<Arguments> genericCommands() {

@@ -35,7 +35,12 @@ public final class RedisServer implements AutoCloseable {
    * package of tools that starts no server.
    */
   public static Optional<Path> program() {
-    return Stream.of("redis-server", "redis-check-rdb")
+    return program("redis-server", "redis-check-rdb");
+  }
+
+  /** The first of these programs that is installed. */
+  public static Optional<Path> program(String... names) {
+    return Stream.of(names)
         .flatMap(
             name ->
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))

@@ -73,7 +73,12 @@ final class StreamCalls {
 
   /** They follow from the clock, or from how Redis keeps a stream in memory. */
   private static final Set<RedisReply> OPEN_FIELDS =
-      Set.of(name("radix-tree-keys"), name("radix-tree-nodes"), name("idle"), name("seen-time"));
+      Set.of(
+          name("radix-tree-keys"),
+          name("radix-tree-nodes"),
+          name("idle"),
+          name("inactive"),
+          name("seen-time"));
 
   /** Of a time, only whether it is further back than any round takes is compared. */
   private static final long LONG_AGO_MILLIS = 1_000_000;
@@ -82,6 +87,19 @@ final class StreamCalls {
 
   private static RedisReply name(String text) {
     return new RedisReply.Bulk(Bytes.utf8(text));
+  }
+
+  /** {@code reply} without the field of consumers that Redis 7.2 has added. */
+  static RedisReply withoutNewerFields(RedisReply reply) {
+    if (!(reply instanceof RedisReply.Array array)) {
+      return reply;
+    }
+    List<RedisReply> parts = new ArrayList<>(array.replies());
+    int at = parts.indexOf(name("inactive"));
+    if (at >= 0) {
+      parts.subList(at, at + 2).clear();
+    }
+    return new RedisReply.Array(parts.stream().map(StreamCalls::withoutNewerFields).toList());
   }
 
   /** {@code reply} without what must differ. */

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.script.ScriptRun;
@@ -68,6 +69,11 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
       return RedisReply.Error.of("Write commands are not allowed from read-only scripts.");
     }
     return context.call(spec, arguments);
+  }
+
+  @Override
+  public RedisVersion version() {
+    return RedisVersion.at(context.level());
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
@@ -31,9 +32,11 @@ import java.util.Optional;
  * instead of being refused. For one command.
  */
 public final class StreamReadCommands {
+  public static final CommandSpec XREAD = reading("xread", -4, false).with(CommandFlag.BLOCKING);
+
   public static final List<CommandSpec> ALL =
       List.of(
-          reading("xread", -4, false).with(CommandFlag.BLOCKING),
+          XREAD,
           reading("xreadgroup", -7, true)
               .with(CommandFlag.BLOCKING, RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL));
 
@@ -84,21 +87,32 @@ public final class StreamReadCommands {
   private StreamId resolve(Bytes key, Bytes id) {
     Optional<FoundStream> stream = Streams.found(context, key);
     read.reader().ifPresent(reader -> requireGroup(stream, key, reader.group()));
-    if (StreamArguments.is(id, '$') && read.reader().isPresent()) {
+    boolean lastEntry = StreamArguments.is(id, '+') && context.level() >= FeatureLevel.RELEASE_1_1;
+    if ((lastEntry || StreamArguments.is(id, '$')) && read.reader().isPresent()) {
       throw RedisSyntaxException.of(
-          "The $ ID is meaningless in the context of XREADGROUP: you want to read the history of"
-              + " this consumer by specifying a proper ID, or use the > ID to get new messages. The"
-              + " $ ID would just return an empty result set.");
+          ("The %1$s ID is meaningless in the context of XREADGROUP: you want to read the history of"
+                  + " this consumer by specifying a proper ID, or use the > ID to get new messages. The"
+                  + " %1$s ID would just return an empty result set.")
+              .formatted(id.toUtf8()));
     }
     if (StreamArguments.is(id, '>') && read.reader().isEmpty()) {
       throw RedisSyntaxException.of(
           "The > ID can be specified only when calling XREADGROUP using the GROUP <group>"
               + " <consumer> option.");
     }
+    if (lastEntry) {
+      return stream.map(StreamReadCommands::beforeLastEntry).orElse(StreamId.MIN);
+    }
     if (StreamArguments.is(id, '$')) {
       return stream.map(found -> found.counters().lastId()).orElse(StreamId.MIN);
     }
     return StreamArguments.is(id, '>') ? StreamId.MAX : StreamArguments.id(id);
+  }
+
+  private static StreamId beforeLastEntry(FoundStream stream) {
+    List<StreamId> last = new ArrayList<>();
+    stream.ids(StreamId.MIN, StreamId.MAX, true, id -> !last.add(id));
+    return last.stream().findFirst().flatMap(StreamId::previous).orElse(StreamId.MIN);
   }
 
   private static void requireGroup(Optional<FoundStream> stream, Bytes key, Bytes name) {

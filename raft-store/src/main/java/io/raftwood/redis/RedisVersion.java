@@ -1,0 +1,33 @@
+package io.raftwood.redis;
+
+import io.raftwood.level.FeatureLevel;
+
+/**
+ * The version of Redis that clients and scripts are told. Libraries choose their commands by it.
+ */
+public enum RedisVersion {
+  V7_0("7.0.15", 0x07000f),
+  V7_4("7.4.0", 0x070400);
+
+  private final String text;
+  private final int number;
+
+  RedisVersion(String text, int number) {
+    this.text = text;
+    this.number = number;
+  }
+
+  /** The version whose commands a feature level allows. */
+  public static RedisVersion at(int level) {
+    return level < FeatureLevel.RELEASE_1_1 ? V7_0 : V7_4;
+  }
+
+  public String text() {
+    return text;
+  }
+
+  /** A byte each for the major version, the minor version and the patch. */
+  public int number() {
+    return number;
+  }
+}
