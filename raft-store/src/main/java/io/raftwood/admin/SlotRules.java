@@ -22,7 +22,7 @@ public record SlotRules(ClusterAdmin admin) {
   /** Asks for {@code rule}. With several data groups the cluster then checks all names. */
   public CompletableFuture<Optional<String>> begin(SlotRule rule, Deadline deadline) {
     if (admin.levels().level() < Ownership.LEVEL) {
-      return rule == SlotRule.WHOLE_NAME && sharding().equals(Sharding.INITIAL)
+      return !rule.hashTags() && sharding().equals(Sharding.INITIAL)
           ? CompletableFuture.completedFuture(Optional.empty())
           : CompletableFuture.failedFuture(
               new LevelTooLowException(
@@ -51,7 +51,9 @@ public record SlotRules(ClusterAdmin admin) {
     Sharding now = sharding();
     if (!now.ruleChange().isInProgress()) {
       return CompletableFuture.completedFuture(
-          now.rule() == rule ? Optional.empty() : Optional.of(now.ruleChange().obstacle()));
+          now.rule().hashTags() == rule.hashTags()
+              ? Optional.empty()
+              : Optional.of(now.ruleChange().obstacle()));
     }
     if (deadline.passed()) {
       throw new OutcomeUnknownException("hash tags are still being turned on or off");

@@ -1,6 +1,7 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public record Sharding(
   public static final Layout<Sharding> LAYOUT =
       f ->
           new Sharding(
-              f.oneOf(Sharding::rule, List.of(SlotRule.values())),
+              f.field(Sharding::rule, SlotRule.LAYOUT),
               f.field(Sharding::ruleChange, RuleChange.LAYOUT),
               f.list(Sharding::splits, GroupSplit.LAYOUT),
               f.optional(Sharding::pending, GroupSplit.LAYOUT),
@@ -81,13 +82,55 @@ public record Sharding(
     return pending.isPresent() || goal.isPresent();
   }
 
+  /** The rule that the change in progress leads to; without one, the present rule. */
+  public SlotRule wantedRule() {
+    if (!ruleChange.isInProgress()) {
+      return rule;
+    }
+    return ruleChange
+        .pins()
+        .map(pins -> new SlotRule(rule.hashTags(), pins))
+        .orElseGet(() -> rule.withHashTags(!rule.hashTags()));
+  }
+
+  /** The rule that requests have to satisfy beside the present one: another only at the fence. */
+  public SlotRule nextRule() {
+    return ruleChange.isFenced() ? wantedRule() : rule;
+  }
+
+  /** The feature level of the builds that can read this. */
+  public int level() {
+    return rule.pins().isEmpty() && ruleChange.pins().isEmpty()
+        ? Ownership.LEVEL
+        : SlotRule.PINS_LEVEL;
+  }
+
+  /**
+   * At the first step of a change to {@code wanted}, which differs in its hash tags or in its pins.
+   */
+  public Sharding changingTo(SlotRule wanted) {
+    RuleChange begun =
+        new RuleChange(
+            ruleChange.version() + 1,
+            RuleChange.Stage.CHECKING,
+            ruleChange.slotEpoch(),
+            "",
+            Optional.of(wanted.pins()).filter(pins -> !pins.equals(rule.pins())));
+    return new Sharding(rule, begun, splits, pending, goal);
+  }
+
+  /** With another rule at once. */
+  public Sharding withRule(SlotRule next) {
+    return withRule(next, RuleChange.Stage.IDLE, "");
+  }
+
   /** After a step of a change of the rule. The fence begins and ends with a new slot epoch. */
   public Sharding withRule(SlotRule next, RuleChange.Stage stage, String obstacle) {
     boolean fence = ruleChange.isFenced() || stage == RuleChange.Stage.FENCED;
     int epoch = fence ? slotEpoch() + 1 : ruleChange.slotEpoch();
     return new Sharding(
         next,
-        new RuleChange(ruleChange.version() + 1, stage, epoch, obstacle),
+        new RuleChange(ruleChange.version() + 1, stage, epoch, obstacle, ruleChange.pins()),
         splits,
         pending,
         goal);

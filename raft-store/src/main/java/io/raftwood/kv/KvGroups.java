@@ -48,9 +48,11 @@ public interface KvGroups {
     return SlotRule.WHOLE_NAME;
   }
 
-  /** Whether the slot rule is being changed, so that requests that depend on it must wait. */
-  default boolean isRuleChanging() {
-    return false;
+  /**
+   * The rule that is about to hold, else {@link #rule}. Requests that depend on which must wait.
+   */
+  default SlotRule nextRule() {
+    return rule();
   }
 
   /** The group of {@code key}; empty while the cluster map is not known. */

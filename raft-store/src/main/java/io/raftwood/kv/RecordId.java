@@ -39,6 +39,9 @@ public record RecordId(RecordKind kind, Bytes table, Bytes name) implements Rout
   /** The slot that decides its group under {@code rule}; {@link #slot()} orders its rows. */
   @Override
   public int placement(SlotRule rule) {
+    if (rule.pin().isPresent()) {
+      return rule.pin().getAsInt();
+    }
     Optional<Bytes> tag = rule.tagOf(kind.inTable() ? table : name);
     return tag.isPresent() ? Slot.of(tag.get()) : slot();
   }

@@ -31,9 +31,9 @@ public final class ReplicatedKvGroups implements KvGroups {
       return SlotRule.WHOLE_NAME;
     }
 
-    /** Like {@link KvGroups#isRuleChanging}. */
-    default boolean isRuleChanging() {
-      return false;
+    /** Like {@link KvGroups#nextRule}. */
+    default SlotRule nextRule() {
+      return rule();
     }
 
     /** Like {@link KvGroups#nodes}. */
@@ -58,8 +58,8 @@ public final class ReplicatedKvGroups implements KvGroups {
   }
 
   @Override
-  public boolean isRuleChanging() {
-    return client.isRuleChanging();
+  public SlotRule nextRule() {
+    return client.nextRule();
   }
 
   @Override

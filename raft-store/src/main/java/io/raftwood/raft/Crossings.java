@@ -40,7 +40,7 @@ public final class Crossings {
 
   /** Counts a request; {@code command} must be from a fixed set of names. */
   public void count(String command, SlotSpan span) {
-    for (SlotRule under : SlotRule.values()) {
+    for (SlotRule under : SlotSpan.RULES) {
       if (span.lowest(under) < span.highest(under)) {
         add(new Series(command, under), span.lowest(under), span.highest(under));
       }
@@ -54,7 +54,7 @@ public final class Crossings {
             .computeIfAbsent(series, key -> new long[Slot.COUNT]);
     steps[lowest]++;
     steps[highest]--;
-    if (series.rule() == rule.get()) {
+    if (series.rule().hashTags() == rule.get().hashTags()) {
       total++;
     }
   }
@@ -74,7 +74,7 @@ public final class Crossings {
       period.forEach(
           (series, steps) -> {
             long count = Arrays.stream(steps).limit(cut).sum();
-            if (count > 0 && series.rule() == rule.get()) {
+            if (count > 0 && series.rule().hashTags() == rule.get().hashTags()) {
               counts.merge(series.command(), count, Long::sum);
             }
           });

@@ -47,7 +47,7 @@ public record CutCounts(Kind kind, List<Run> runs) {
             new Kind(
                 f.text(Kind::command),
                 f.u16(Kind::databases),
-                f.oneOf(Kind::rule, List.of(SlotRule.values())));
+                f.oneOf(Kind::rule, List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS)));
 
     private static final int ALL_DATABASES = 0xffff;
 

@@ -3,7 +3,7 @@ package io.raftwood.raft;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.level.FeatureLevel;
-import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A group's slot ownership, from its own replicated state. The cluster map only helps to find the
@@ -16,7 +16,7 @@ import java.util.List;
  * @param revision the group's revision at its last split
  * @param cut the first slot of the half that it prepares to split off; {@link #NO_CUT} if none
  * @param hasSplit whether it is one half of a split, and so may have rows of foreign slots
- * @param fenced whether the rule is about to change
+ * @param next the rule that is about to hold, while the group is fenced; else {@code rule}
  */
 public record Ownership(
     SlotRange slots,
@@ -25,7 +25,7 @@ public record Ownership(
     long revision,
     int cut,
     boolean hasSplit,
-    boolean fenced) {
+    SlotRule next) {
   /** The feature level from which groups can split. */
   public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
@@ -36,27 +36,44 @@ public record Ownership(
       new Ownership(SlotRange.ALL, SlotRule.WHOLE_NAME, 0, 0, NO_CUT, false);
 
   public static final Layout<Ownership> LAYOUT =
-      f ->
-          new Ownership(
-              f.field(Ownership::slots, SlotRange.LAYOUT),
-              f.oneOf(Ownership::rule, List.of(SlotRule.values())),
-              f.count(Ownership::epoch, 0, Integer.MAX_VALUE),
-              f.counter(Ownership::revision),
-              f.u16(Ownership::cut),
-              f.flag(Ownership::hasSplit),
-              f.flag(Ownership::fenced));
+      f -> {
+        SlotRange slots = f.field(Ownership::slots, SlotRange.LAYOUT);
+        SlotRule rule = f.field(Ownership::rule, SlotRule.LAYOUT);
+        return new Ownership(
+            slots,
+            rule,
+            f.count(Ownership::epoch, 0, Integer.MAX_VALUE),
+            f.counter(Ownership::revision),
+            f.u16(Ownership::cut),
+            f.flag(Ownership::hasSplit),
+            f.field(Ownership::next, rule.nextLayout()));
+      };
 
   /** An ownership that is not fenced. */
   public Ownership(
       SlotRange slots, SlotRule rule, int epoch, long revision, int cut, boolean hasSplit) {
-    this(slots, rule, epoch, revision, cut, hasSplit, false);
+    this(slots, rule, epoch, revision, cut, hasSplit, rule);
   }
 
-  /**
-   * Whether a request may use {@code name}: it is the group's, and stays so if the rule changes.
-   */
-  public boolean admits(Bytes name) {
-    return owns(name) && (!fenced || slots.contains(rule.other().slotOf(name)));
+  /** The ownership for a view of {@code database}. */
+  public Ownership in(int database) {
+    return rule.pins().isEmpty() && next.pins().isEmpty()
+        ? this
+        : new Ownership(
+            slots, rule.in(database), epoch, revision, cut, hasSplit, next.in(database));
+  }
+
+  /** Whether the group has every key of {@code database}, also if the rule changes. */
+  public boolean admitsAll(int database) {
+    return slots.equals(SlotRange.ALL)
+        || Stream.of(rule, next)
+            .allMatch(under -> under.pinOf(database).stream().anyMatch(slots::contains));
+  }
+
+  /** Whether a request may use {@code key}: it is the group's, and stays so if the rule changes. */
+  public boolean admits(RoutingKey key) {
+    return slots.contains(key.placement(rule))
+        && (next.equals(rule) || slots.contains(key.placement(next)));
   }
 
   /** Whether the key or object {@code name} belongs to the group. */

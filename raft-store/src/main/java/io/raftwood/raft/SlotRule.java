@@ -1,31 +1,139 @@
 package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.level.FeatureLevel;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * The slot rule: which part of a name is hashed to place it in a group. Rows are keyed by {@link
- * Slot#of} under either rule, so a change of the rule moves none.
+ * The slot rule, which places a name in a group. Rows are keyed by {@link Slot#of} under every
+ * rule, so a change of the rule moves none.
+ *
+ * @param hashTags whether a name's hash tag is hashed, as in Redis Cluster, or always all of it
+ * @param pins for each pinned database, the slot that places all its names
  */
-public enum SlotRule {
-  /** The whole name, as in hustdb. */
-  WHOLE_NAME,
-  /** The name's hash tag if it has one, as in Redis Cluster. */
-  HASH_TAGS;
+public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
+  /** The feature level from which databases can be pinned. */
+  public static final int PINS_LEVEL = FeatureLevel.RELEASE_1_1;
 
-  /** The rule that a change leads to. */
-  public SlotRule other() {
-    return this == WHOLE_NAME ? HASH_TAGS : WHOLE_NAME;
+  /** Why a request has no group while the rule changes. */
+  public static final String CHANGING =
+      "hash tags are being turned on or off, or a pin is being changed";
+
+  /** hustdb's rule. */
+  public static final SlotRule WHOLE_NAME = new SlotRule(false, Map.of());
+
+  /** Hash tags, and no pins. */
+  public static final SlotRule HASH_TAGS = new SlotRule(true, Map.of());
+
+  /** The number of a database that can be pinned. Database 0 shares hustdb's slots. */
+  public static final Layout<Integer> PINNABLE = f -> f.count(database -> database, 1, 15);
+
+  private static final Layout<Map.Entry<Integer, Integer>> PIN =
+      f ->
+          Map.entry(
+              f.field(Map.Entry::getKey, PINNABLE),
+              f.count(Map.Entry::getValue, 0, Slot.COUNT - 1));
+
+  public static final Layout<Map<Integer, Integer>> PINS =
+      f -> {
+        Map<Integer, Integer> pins = new TreeMap<>();
+        f.list(all -> List.copyOf(new TreeMap<>(all).entrySet()), PIN)
+            .forEach(pin -> pins.put(pin.getKey(), pin.getValue()));
+        return pins;
+      };
+
+  private static final int TAGGED = 1;
+  private static final int PINNED = 2;
+
+  /** Without pins it is one byte, which builds before {@link #PINS_LEVEL} read too. */
+  public static final Layout<SlotRule> LAYOUT =
+      f -> {
+        int flags =
+            f.count(
+                rule -> (rule.hashTags ? TAGGED : 0) | (rule.pins.isEmpty() ? 0 : PINNED),
+                0,
+                TAGGED | PINNED);
+        return new SlotRule(
+            (flags & TAGGED) != 0,
+            (flags & PINNED) == 0 ? Map.of() : f.field(SlotRule::pins, PINS));
+      };
+
+  public SlotRule {
+    pins = Map.copyOf(pins);
+  }
+
+  /** The layout of the rule that follows this one: a flag, unless the pins change. */
+  public Layout<SlotRule> nextLayout() {
+    List<SlotRule> flagged = List.of(this, withHashTags(!hashTags));
+    int other = flagged.size();
+    return f -> {
+      int choice =
+          f.count(next -> flagged.contains(next) ? flagged.indexOf(next) : other, 0, other);
+      return choice == other ? LAYOUT.fields(f) : flagged.get(choice);
+    };
+  }
+
+  public SlotRule withHashTags(boolean on) {
+    return new SlotRule(on, pins);
+  }
+
+  /** Pins {@code database} to {@code slot}, or moves its pin there. */
+  public SlotRule withPin(int database, int slot) {
+    return withPins(Map.of(database, slot), Set.of());
+  }
+
+  public SlotRule withoutPin(int database) {
+    return withPins(Map.of(), Set.of(database));
+  }
+
+  /** Adds or moves the pins {@code pinned}, and removes those of {@code unpinned}. */
+  public SlotRule withPins(Map<Integer, Integer> pinned, Set<Integer> unpinned) {
+    Map<Integer, Integer> next = new TreeMap<>(pins);
+    next.putAll(pinned);
+    next.keySet().removeAll(unpinned);
+    return new SlotRule(hashTags, next);
+  }
+
+  /** The slot to which {@code database} is pinned. */
+  public OptionalInt pinOf(int database) {
+    Integer slot = pins.get(database);
+    return slot == null ? OptionalInt.empty() : OptionalInt.of(slot);
+  }
+
+  /** The rule for a view of {@code database}, in which that takes the place of database 0. */
+  public SlotRule in(int database) {
+    Integer slot = pins.get(database);
+    if (slot == null) {
+      return hashTags ? HASH_TAGS : WHOLE_NAME;
+    }
+    return new SlotRule(false, Map.of(0, slot));
+  }
+
+  /** The slot of all names, if this is the rule {@link #in} a pinned database. */
+  public OptionalInt pin() {
+    return pinOf(0);
   }
 
   /** The slot that places the key or table {@code name}. */
   public int slotOf(Bytes name) {
-    return Slot.of(tagOf(name).orElse(name));
+    return slotOf(0, name);
+  }
+
+  /** The slot that places the key {@code name} of {@code database}. */
+  public int slotOf(int database, Bytes name) {
+    Integer slot = pins.get(database);
+    return slot == null ? Slot.of(tagOf(name).orElse(name)) : slot;
   }
 
   /** The text between the first opening brace and the next closing one, unless it is empty. */
   public Optional<Bytes> tagOf(Bytes name) {
-    if (this == WHOLE_NAME) {
+    if (!hashTags) {
       return Optional.empty();
     }
     int start = indexOf('{', name, 0) + 1;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The lowest and highest slot of a request's keys, under each rule. For one thread. */
 public final class SlotSpan {
-  private static final List<SlotRule> RULES = List.of(SlotRule.values());
+  static final List<SlotRule> RULES = List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS);
 
   private final int[] lowest = new int[RULES.size()];
   private final int[] highest = new int[RULES.size()];
@@ -29,10 +29,10 @@ public final class SlotSpan {
   }
 
   int lowest(SlotRule rule) {
-    return lowest[rule.ordinal()];
+    return lowest[RULES.indexOf(rule)];
   }
 
   int highest(SlotRule rule) {
-    return highest[rule.ordinal()];
+    return highest[RULES.indexOf(rule)];
   }
 }

@@ -84,7 +84,7 @@ final class SplitHistory {
 
   /** Whether one of the splits has given the group its slot epoch, under the map's rule. */
   private static boolean isExplained(SurvivorState.Slots slots, Sharding sharding) {
-    return slots.ownership().rule() == sharding.rule()
+    return slots.ownership().rule().equals(sharding.rule())
         && !sharding.ruleChange().isInProgress()
         && sharding.splits().stream()
             .filter(split -> split.slotEpoch() == slots.ownership().epoch())

@@ -59,8 +59,7 @@ public record SurvivorState(
               split.epoch(),
               0,
               Ownership.NO_CUT,
-              true,
-              false));
+              true));
     }
 
     /** The slots of {@code group} once it has applied {@code adopt}. */
@@ -74,7 +73,7 @@ public record SurvivorState(
               0,
               Ownership.NO_CUT,
               false,
-              adopt.fenced()));
+              adopt.next()));
     }
   }
 

@@ -43,7 +43,7 @@ public record Invocation(
 
     @Override
     public int placement(SlotRule rule) {
-      return rule == SlotRule.WHOLE_NAME ? byName : byTag;
+      return rule.hashTags() ? byTag : byName;
     }
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -219,7 +220,7 @@ public final class RequestRouter implements GroupClient, Transactions {
   GroupUnavailableException noGroup() {
     return new GroupUnavailableException(
         locator.isRuleChanging()
-            ? "hash tags are being turned on or off"
+            ? SlotRule.CHANGING
             : "this node does not know the cluster map yet");
   }
 

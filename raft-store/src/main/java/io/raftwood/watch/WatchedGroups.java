@@ -45,7 +45,7 @@ public record WatchedGroups(ClusterMap map) {
     return switch (kind) {
       case KEY -> name.map(rule::slotOf);
       case HASH_FIELD, SET_MEMBER ->
-          table.isEmpty() && rule == SlotRule.HASH_TAGS
+          table.isEmpty() && rule.hashTags()
               ? Optional.empty()
               : table.flatMap(rule::tagOf).or(() -> name).map(Slot::of);
       case SORTED_SET_MEMBER -> table.map(rule::slotOf);

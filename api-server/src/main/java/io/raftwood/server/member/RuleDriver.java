@@ -109,19 +109,22 @@ public final class RuleDriver {
     if (change.isInProgress() && replicas.leadsMeta()) {
       once(
           "check " + change.version(),
-          () ->
-              check(map, 0, Bytes.EMPTY)
-                  .thenCompose(
-                      obstacle ->
-                          tell(new ClusterCommand.RuleChecked(change.version(), obstacle))));
+          () -> check(map, 0, Bytes.EMPTY).thenCompose(obstacle -> report(change, obstacle)));
     }
+  }
+
+  /** Pins often change right after a split, so their check is repeated until the trim has ended. */
+  private CompletableFuture<?> report(RuleChange change, String obstacle) {
+    return change.pins().isPresent() && obstacle.endsWith(RuleCheck.TRIMMING)
+        ? CompletableFuture.completedFuture(null)
+        : tell(new ClusterCommand.RuleChecked(change.version(), obstacle));
   }
 
   private void adopt(RaftGroup replica, GroupRecord group, Sharding sharding) {
     RuleChange change = sharding.ruleChange();
     KernelCommand adopt =
         new KernelCommand.AdoptRule(
-            group.slots(), sharding.rule(), change.slotEpoch(), change.isFenced());
+            group.slots(), sharding.rule(), change.slotEpoch(), sharding.nextRule());
     once(
         group.name() + " " + change.slotEpoch(),
         () -> replica.propose(adopt.toCommand(), Deadline.after(STEP_TIME)));
@@ -139,7 +142,7 @@ public final class RuleDriver {
       return CompletableFuture.completedFuture("the check is outdated");
     }
     GroupRecord group = map.dataGroups().get(position);
-    RuleCheck query = new RuleCheck(group.slots(), map.sharding().rule().other(), from);
+    RuleCheck query = new RuleCheck(group.slots(), map.sharding().wantedRule(), from);
     RequestOptions options =
         new RequestOptions(
             ReadConsistency.LINEARIZABLE,
@@ -169,7 +172,7 @@ public final class RuleDriver {
               (done, failure) -> {
                 if (failure != null) {
                   LOG.info(
-                      "hash tags: the step '{}' will be repeated: {}", name, failure.getMessage());
+                      "slot rule: the step '{}' will be repeated: {}", name, failure.getMessage());
                 }
                 busy.remove(name);
               });

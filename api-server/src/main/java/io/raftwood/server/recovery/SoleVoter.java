@@ -11,7 +11,6 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.SlotRange;
@@ -45,7 +44,7 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
     await(() -> replica.status().role() == ReplicaStatus.Role.LEADER, "elected no leader");
     boolean lost = LostEntries.pass(replica, Deadline.after(STEP_TIME));
     if (plan.sharding().isPresent()) {
-      propose(new KernelCommand.RaiseLevel(Ownership.LEVEL).toCommand());
+      propose(new KernelCommand.RaiseLevel(plan.sharding().get().level()).toCommand());
     }
     if (replica.group().equals(ClusterMap.META_GROUP)) {
       tell(plan.command());

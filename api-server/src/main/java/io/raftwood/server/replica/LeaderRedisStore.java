@@ -3,7 +3,7 @@ package io.raftwood.server.replica;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
@@ -30,7 +30,8 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {
-    return byLease(keys, (state, own) -> Optional.of(RedisMachine.get(state, own, BYTES_AT_ONCE)))
+    return byLease(
+            0, keys, (state, own) -> Optional.of(RedisMachine.get(state, own, BYTES_AT_ONCE)))
         .orElse(List.of());
   }
 
@@ -45,6 +46,7 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
     List<Bytes> keys = read.keys();
     // Below that level some reads are refused, by a gate that looks at their encoding.
     return byLease(
+        database,
         keys,
         (state, own) ->
             own.size() == keys.size() && state.level() >= GenericCommand.FIRST_LEVEL
@@ -54,9 +56,9 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
 
   /** Gives {@code reader} the group of the first key, and the keys up to one of another group. */
   private <T> Optional<T> byLease(
-      List<Bytes> keys, BiFunction<QueryContext, List<Bytes>, Optional<T>> reader) {
+      int database, List<Bytes> keys, BiFunction<QueryContext, List<Bytes>, Optional<T>> reader) {
     int epoch = cluster.slotEpoch();
-    Optional<GroupRecord> group = groupOf(keys.get(0));
+    Optional<GroupRecord> group = groupOf(database, keys.get(0));
     return group
         .flatMap(record -> replicas.replica(record.name()))
         .flatMap(
@@ -65,19 +67,19 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
                     state ->
                         state.ownership().epoch() > epoch
                             ? Optional.<T>empty()
-                            : reader.apply(state, firstIn(group, keys))))
+                            : reader.apply(state, firstIn(group, database, keys))))
         .flatMap(reply -> reply);
   }
 
-  private List<Bytes> firstIn(Optional<GroupRecord> group, List<Bytes> keys) {
+  private List<Bytes> firstIn(Optional<GroupRecord> group, int database, List<Bytes> keys) {
     int count = 1;
-    while (count < keys.size() && groupOf(keys.get(count)).equals(group)) {
+    while (count < keys.size() && groupOf(database, keys.get(count)).equals(group)) {
       count++;
     }
     return keys.subList(0, count);
   }
 
-  private Optional<GroupRecord> groupOf(Bytes key) {
-    return cluster.groupOf(RoutingKey.of(key));
+  private Optional<GroupRecord> groupOf(int database, Bytes key) {
+    return cluster.groupOf(new DatabaseKey(database, key));
   }
 }

@@ -93,7 +93,7 @@ public final class SplitDriver {
   private void advance(ClusterMap map, JRaftGroup parent, GroupSplit split) {
     Ownership own = parent.ownership();
     SlotRule rule = map.sharding().rule();
-    if (own.cut() != split.cut() || own.rule() != rule) {
+    if (own.cut() != split.cut() || !own.rule().equals(rule)) {
       if (own.isPreparing() || parent.isSettled()) {
         SplitEvent.BEGUN.log(split.parent(), split.child());
         SlotRange slots = map.group(split.parent()).orElseThrow().slots();

@@ -35,8 +35,8 @@ public record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
   }
 
   @Override
-  public boolean isRuleChanging() {
-    return cluster.isRuleChanging();
+  public SlotRule nextRule() {
+    return cluster.nextRule();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.routing.RequestRouter;
 import java.util.List;
@@ -33,7 +34,7 @@ public record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
     return cluster
         .groupOf(key)
         .map(GroupRecord::name)
-        .orElseThrow(() -> new GroupUnavailableException("hash tags are being turned on or off"));
+        .orElseThrow(() -> new GroupUnavailableException(SlotRule.CHANGING));
   }
 
   @Override

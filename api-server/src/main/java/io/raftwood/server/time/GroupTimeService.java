@@ -96,10 +96,11 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     long to = from + lag.millis();
     KeyRange ending =
         CacheRoster.names(group) ? CacheKeeper.ending(from, to) : ExpiryPurger.ending(from, to);
-    Ownership ownership = OwnershipRow.read(view);
+
     long examined = 0;
     long count = 0;
     for (int database : Databases.used(view)) {
+      Ownership ownership = OwnershipRow.read(view).in(database);
       try (StorageCursor cursor = Databases.in(database, view).scan(ending)) {
         while (cursor.next()) {
           count += ExpiryPurger.isForeign(ownership, cursor.key()) ? 0 : 1;

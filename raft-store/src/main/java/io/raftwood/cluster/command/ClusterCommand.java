@@ -15,6 +15,7 @@ import io.raftwood.kv.DatabaseSet;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -415,7 +416,7 @@ public sealed interface ClusterCommand {
   }
 
   /**
-   * Begins a change to {@code rule}, or cancels one away from it.
+   * Begins to turn hash tags on or off, as in {@code rule}, or cancels the opposite. The pins stay.
    *
    * @param initial whether it is a new cluster's default, which yields to any earlier choice
    */
@@ -423,6 +424,27 @@ public sealed interface ClusterCommand {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.setRule(this);
+    }
+  }
+
+  /**
+   * Begins a change of the pins, or cancels the one that it contradicts.
+   *
+   * @param pinned the slot for each database that is to be pinned, or whose pin is to move
+   */
+  record SetPins(Map<Integer, Integer> pinned, Set<Integer> unpinned) implements ClusterCommand {
+    public SetPins {
+      pinned = Map.copyOf(pinned);
+      unpinned = Set.copyOf(unpinned);
+    }
+
+    public SlotRule appliedTo(SlotRule rule) {
+      return rule.withPins(pinned, unpinned);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.setPins(this);
     }
   }
 
@@ -477,6 +499,8 @@ public sealed interface ClusterCommand {
     R changeGrowth(ChangeGrowth command);
 
     R setRule(SetRule command);
+
+    R setPins(SetPins command);
 
     R ruleChecked(RuleChecked command);
 

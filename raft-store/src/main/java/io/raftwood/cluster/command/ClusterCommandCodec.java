@@ -45,6 +45,7 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Encodes the meta group's commands, as specified in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
@@ -55,6 +56,8 @@ public final class ClusterCommandCodec {
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
+
+  private static final int SET_PINS = 61;
 
   private static final Layout<MemberStateChange> MARK =
       f ->
@@ -165,7 +168,18 @@ public final class ClusterCommandCodec {
               SetRule.class,
               f ->
                   new SetRule(
-                      f.oneOf(SetRule::rule, List.of(SlotRule.values())), f.flag(SetRule::initial)))
+                      f.oneOf(SetRule::rule, List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS)),
+                      f.flag(SetRule::initial)))
+          .add(
+              SET_PINS,
+              ClusterCommand.SetPins.class,
+              f ->
+                  new ClusterCommand.SetPins(
+                      f.field(ClusterCommand.SetPins::pinned, SlotRule.PINS),
+                      Set.copyOf(
+                          f.list(
+                              command -> command.unpinned().stream().sorted().toList(),
+                              SlotRule.PINNABLE))))
           .add(
               52,
               RuleChecked.class,
@@ -203,7 +217,7 @@ public final class ClusterCommandCodec {
   public static int level(Bytes command) {
     int tag = command.length() > 1 ? command.at(1) : 0;
     if (tag >= CHANGE_SPLIT) {
-      return Ownership.LEVEL;
+      return tag == SET_PINS ? SlotRule.PINS_LEVEL : Ownership.LEVEL;
     }
     if (tag == PUT_CONFINED_USER || tag == CONFINE_USER) {
       return FeatureLevel.RELEASE_1_1;

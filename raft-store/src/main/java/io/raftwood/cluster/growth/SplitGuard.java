@@ -68,7 +68,7 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
 
   private List<SeenRequest> select(SlotRule rule, ToLongFunction<CutCounts> count) {
     return counts.stream()
-        .filter(seen -> seen.kind().rule() == rule)
+        .filter(seen -> seen.kind().rule().hashTags() == rule.hashTags())
         .map(
             seen ->
                 new SeenRequest(

@@ -151,7 +151,7 @@ public record Survey(
 
   /** The requests that were seen, and that a split at {@code cut} would break. */
   public List<SeenRequest> brokenAt(int cut) {
-    return brokenAt(cut, database -> OptionalInt.empty());
+    return brokenAt(cut, map.sharding().rule()::pinOf);
   }
 
   /** The same if the databases were pinned to the slots that {@code pins} gives. */

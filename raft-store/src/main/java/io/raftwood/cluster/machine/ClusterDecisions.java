@@ -131,6 +131,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
+  public ClusterResult setPins(ClusterCommand.SetPins command) {
+    return onMap(map -> new RuleDecisions(state, map).pin(command));
+  }
+
+  @Override
   public ClusterResult ruleChecked(ClusterCommand.RuleChecked command) {
     return onMap(map -> new RuleDecisions(state, map).checked(command));
   }

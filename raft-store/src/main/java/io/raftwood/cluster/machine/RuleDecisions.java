@@ -7,26 +7,41 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.raft.SlotRule;
+import java.util.function.UnaryOperator;
 
 /** Applies the steps of a slot rule change to the map. Apply thread only; deterministic. */
 record RuleDecisions(ClusterState state, ClusterMap map) {
   ClusterResult set(ClusterCommand.SetRule command) {
     Sharding now = map.sharding();
-    RuleChange change = now.ruleChange();
-    SlotRule wanted = change.isInProgress() ? now.rule().other() : now.rule();
-    if (change.version() > 0 && (command.initial() || command.rule() == wanted)) {
+    boolean chosen = now.ruleChange().version() > 0;
+    if (chosen && command.initial()) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
-    if (command.rule() == now.rule()) {
-      return step(now.rule(), Stage.IDLE, change.isInProgress() ? "the change was cancelled" : "");
+    return !chosen && command.rule().equals(now.rule())
+        ? step(now.rule(), Stage.IDLE, "")
+        : begin(rule -> rule.withHashTags(command.rule().hashTags()));
+  }
+
+  ClusterResult pin(ClusterCommand.SetPins command) {
+    return begin(command::appliedTo);
+  }
+
+  private ClusterResult begin(UnaryOperator<SlotRule> change) {
+    Sharding now = map.sharding();
+    if (change.apply(now.wantedRule()).equals(now.wantedRule())) {
+      return new ClusterResult.Accepted(map.epoch(), false);
+    }
+    SlotRule wanted = change.apply(now.rule());
+    if (now.ruleChange().isInProgress()) {
+      return wanted.equals(now.rule())
+          ? step(wanted, Stage.IDLE, "the change was cancelled")
+          : new ClusterResult.InvalidPlacement(now.ruleChange().activity());
     }
     if (now.pending().isPresent()) {
       return new ClusterResult.InvalidPlacement(now.pending().get().parent() + " is being split");
     }
-    // One group has every name under either rule, and learns the rule when it prepares a split.
-    return map.dataGroups().size() == 1
-        ? step(command.rule(), Stage.IDLE, "")
-        : step(now.rule(), Stage.CHECKING, "");
+    // One group has every name under any rule, and learns the rule when it prepares a split.
+    return store(map.dataGroups().size() == 1 ? now.withRule(wanted) : now.changingTo(wanted));
   }
 
   ClusterResult checked(ClusterCommand.RuleChecked command) {
@@ -38,11 +53,17 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
     if (!command.obstacle().isEmpty()) {
       return step(rule, Stage.IDLE, command.obstacle());
     }
-    return change.isFenced() ? step(rule.other(), Stage.IDLE, "") : step(rule, Stage.FENCED, "");
+    return change.isFenced()
+        ? step(map.sharding().wantedRule(), Stage.IDLE, "")
+        : step(rule, Stage.FENCED, "");
   }
 
   private ClusterResult step(SlotRule rule, Stage stage, String obstacle) {
-    ClusterMap next = map.with(map.sharding().withRule(rule, stage, obstacle));
+    return store(map.sharding().withRule(rule, stage, obstacle));
+  }
+
+  private ClusterResult store(Sharding sharding) {
+    ClusterMap next = map.with(sharding);
     return new ClusterResult.Accepted(
         state.storeChanged(next, next.nodes(), next.groups()).epoch(), true);
   }

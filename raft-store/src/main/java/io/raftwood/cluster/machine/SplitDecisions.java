@@ -37,7 +37,7 @@ record SplitDecisions(ClusterState state, ClusterMap map) {
       return refused(map.sharding().pending().get().parent() + " is being split");
     }
     if (map.sharding().ruleChange().isInProgress()) {
-      return refused("hash tags are being turned on or off");
+      return refused(map.sharding().ruleChange().activity());
     }
     if (map.group(parent).filter(group -> group.slots().canBeCutAt(cut)).isEmpty()) {
       return refused("slot " + cut + " does not divide that group");

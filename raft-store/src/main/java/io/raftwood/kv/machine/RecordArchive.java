@@ -108,6 +108,7 @@ public final class RecordArchive implements Archive {
           continue;
         }
         page.useHeader(DatabaseItem.header(database));
+        foreign.enter(database);
         Optional<Bytes> end =
             takeSlot(
                 Databases.in(database, view),
@@ -208,8 +209,10 @@ public final class RecordArchive implements Archive {
   }
 
   @Override
-  public int slotOf(Bytes bytes, SlotRule rule) {
-    Bytes item = DatabaseItem.decode(bytes).item();
+  public int slotOf(Bytes bytes, SlotRule ofCluster) {
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    SlotRule rule = ofCluster.in(whole.database());
+    Bytes item = whole.item();
     return ElementItem.isOne(item)
         ? rule.slotOf(ElementItem.decode(item).object())
         : RecordItem.decode(item).id().placement(rule);

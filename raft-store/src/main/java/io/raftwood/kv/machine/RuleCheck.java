@@ -34,8 +34,11 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
           f ->
               new RuleCheck(
                   f.field(RuleCheck::slots, SlotRange.LAYOUT),
-                  f.oneOf(RuleCheck::rule, List.of(SlotRule.values())),
+                  f.field(RuleCheck::rule, SlotRule.LAYOUT),
                   f.sized(RuleCheck::from)));
+
+  /** The one obstacle that goes away by itself. */
+  public static final String TRIMMING = "it is still trimming after a split";
 
   private static final int PAGE_BYTES = 1 << 20;
   private static final int ROW_OVERHEAD = 64;
@@ -67,26 +70,43 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
   }
 
   /** A position is the number of a database, followed by the key of a row in it. */
-  Page run(StorageView group) {
-    if (Sweeper.progress(group).filter(Sweeper.Progress::trimming).isPresent()) {
-      return new Page("it is still trimming after a split", Bytes.EMPTY);
+  Page run(StorageView group, SlotRule present) {
+    int first = from.isEmpty() ? 0 : from.at(0);
+    List<Integer> left =
+        Databases.used(group).stream()
+            .filter(database -> database >= first && canMove(database, present))
+            .toList();
+    if (left.isEmpty()) {
+      return new Page("", Bytes.EMPTY);
     }
-    int database = from.isEmpty() ? 0 : from.at(0);
-    return search(Databases.in(database, group), database)
-        .orElseGet(
-            () ->
-                new Page(
-                    "",
-                    Databases.used(group).stream()
-                        .filter(later -> later > database)
-                        .findFirst()
-                        .map(later -> Bytes.of(later))
-                        .orElse(Bytes.EMPTY)));
+    // Foreign rows that the new rule gave back to the group would come to life again.
+    if (Sweeper.progress(group).filter(Sweeper.Progress::trimming).isPresent()) {
+      return new Page(TRIMMING, Bytes.EMPTY);
+    }
+    int database = left.get(0);
+    Optional<Page> page =
+        isPinnedHere(database, rule)
+            ? Optional.empty()
+            : search(Databases.in(database, group), database);
+    return page.orElseGet(
+        () -> new Page("", left.size() > 1 ? Bytes.of(left.get(1)) : Bytes.EMPTY));
+  }
+
+  /** Whether the new rule can take a name of {@code database} from the group, or give it one. */
+  private boolean canMove(int database, SlotRule present) {
+    return present.pinOf(database).isPresent() && rule.pinOf(database).isPresent()
+        ? isPinnedHere(database, present) != isPinnedHere(database, rule)
+        : !present.in(database).equals(rule.in(database));
+  }
+
+  private boolean isPinnedHere(int database, SlotRule under) {
+    return under.pinOf(database).stream().anyMatch(slots::contains);
   }
 
   /** Empty at the end of the database. */
   private Optional<Page> search(StorageView rows, int database) {
     Bytes first = from.isEmpty() ? from : from.slice(1);
+    SlotRule within = rule.in(database);
     long bytes = 0;
     for (KeyRange range : NAMES) {
       try (StorageCursor cursor =
@@ -97,7 +117,8 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
             return Optional.of(new Page("", Bytes.of(database).concat(row)));
           }
           bytes += row.length() + ROW_OVERHEAD;
-          Optional<RecordId> moving = named(row).filter(id -> !slots.contains(id.placement(rule)));
+          Optional<RecordId> moving =
+              named(row).filter(id -> !slots.contains(id.placement(within)));
           if (moving.isPresent()) {
             return Optional.of(new Page(describe(moving.get(), database), Bytes.EMPTY));
           }

@@ -126,7 +126,8 @@ public final class SweepMachine implements Machine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     try (StorageSnapshot moment = context.view().moment()) {
-      return RuleCheck.Page.LAYOUT.encode(RuleCheck.LAYOUT.decode(query).run(moment));
+      return RuleCheck.Page.LAYOUT.encode(
+          RuleCheck.LAYOUT.decode(query).run(moment, context.ownership().rule()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.raftwood.kv.row;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.Keyspace;
@@ -35,7 +36,13 @@ public final class Databases {
 
   /** For a query in {@code database}. */
   public static QueryContext in(int database, QueryContext group) {
-    return database == 0 ? group : group.with(in(database, group.view()));
+    return database == 0
+        ? group
+        : new QueryContext(
+            in(database, group.view()),
+            group.clock(),
+            group.level(),
+            group.ownership().in(database));
   }
 
   /** For a command in {@code database}. Only database 0 has records to watch. */
@@ -50,7 +57,7 @@ public final class Databases {
         group.level(),
         group.changes().inDatabase(database),
         group.budget(),
-        group.ownership());
+        group.ownership().in(database));
   }
 
   /** Database 0 and those that were ever written to, ascending. Lookups pass no tombstones. */
@@ -69,6 +76,7 @@ public final class Databases {
 
   /** How many keys and objects have an expiry; empty if there are too many to count. */
   public static OptionalLong expiring(int database, QueryContext group) {
+    Ownership ownership = group.ownership().in(database);
     long count = 0;
     try (StorageCursor index = in(database, group.view()).scan(Keyspace.EXPIRY.range())) {
       for (int read = 0; index.next(); read++) {
@@ -77,7 +85,7 @@ public final class Databases {
         }
         Bytes row = RowKeys.expiringRow(index.key());
         boolean named = row.at(0) == Keyspace.KV.tag() || ObjectKeys.isHead(row);
-        count += named && !ForeignRows.isForeign(group.ownership(), row) ? 1 : 0;
+        count += named && !ForeignRows.isForeign(ownership, row) ? 1 : 0;
       }
     }
     return OptionalLong.of(count);

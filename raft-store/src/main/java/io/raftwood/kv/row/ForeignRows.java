@@ -13,11 +13,18 @@ public final class ForeignRows {
   /** A page with a cursor ends after skipping this many rows. */
   static final int SKIPPED_MAX = 10_000;
 
-  private final Ownership ownership;
+  private final Ownership group;
+  private Ownership ownership;
   private int skipped;
 
   public ForeignRows(Ownership ownership) {
+    this.group = ownership;
     this.ownership = ownership;
+  }
+
+  /** The page goes on with the rows of {@code database}. */
+  public void enter(int database) {
+    ownership = group.in(database);
   }
 
   public static boolean isForeign(Ownership ownership, RecordId id) {

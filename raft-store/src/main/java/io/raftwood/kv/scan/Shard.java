@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * A group, and the slots in which a listing can find its rows. Rows are ordered by the slot of
- * their whole name, so those that a hash tag has placed can lie outside their group's own slots.
+ * their whole name, so those that a hash tag or a pin has placed can lie outside their group's own
+ * slots.
  */
 public record Shard(KvGroups.Group group, SlotRange slots) {
   /** The groups that can hold records of {@code table}, or if that is empty, keys and objects. */
@@ -16,7 +17,8 @@ public record Shard(KvGroups.Group group, SlotRange slots) {
     List<KvGroups.Group> all = groups.groups();
     SlotRule rule = groups.rule();
     boolean taggedTable = rule.tagOf(table).isPresent();
-    boolean anySlot = taggedTable || (table.isEmpty() && rule == SlotRule.HASH_TAGS);
+    boolean anySlot =
+        taggedTable || (table.isEmpty() && (rule.hashTags() || rule.pin().isPresent()));
     return all.stream()
         .filter(group -> !taggedTable || group.slots().contains(rule.slotOf(table)))
         .map(group -> new Shard(group, anySlot ? SlotRange.ALL : group.slots()))

@@ -78,7 +78,7 @@ public final class ClusterDirectory {
     Index now = index;
     GroupRecord group = now.bySlot[key.placement(now.rule)];
     return (expected || now.fenced)
-            && !Objects.equals(group, now.bySlot[key.placement(now.rule.other())])
+            && !Objects.equals(group, now.bySlot[key.placement(now.next(expected))])
         ? Optional.empty()
         : Optional.ofNullable(group);
   }
@@ -86,6 +86,12 @@ public final class ClusterDirectory {
   /** Whether keys whose group depends on the slot rule cannot be routed at present. */
   public boolean isRuleChanging() {
     return ruleExpected || index.fenced;
+  }
+
+  /** The rule that is about to hold; unless {@link #isRuleChanging}, the present one. */
+  public SlotRule nextRule() {
+    boolean expected = ruleExpected;
+    return index.next(expected);
   }
 
   /** See {@link #expectRule}. */
@@ -151,6 +157,7 @@ public final class ClusterDirectory {
     private final Optional<ClusterMap> routing;
     private final int slotEpoch;
     private final SlotRule rule;
+    private final SlotRule next;
     private final boolean fenced;
     private final Map<String, Integer> slotEpochs = new HashMap<>();
     private final GroupRecord[] bySlot = new GroupRecord[InitialPlacement.SLOTS];
@@ -172,6 +179,7 @@ public final class ClusterDirectory {
       slotEpoch = routing.map(known -> known.sharding().slotEpoch()).orElse(0);
       fenced = routing.filter(known -> known.sharding().ruleChange().isFenced()).isPresent();
       rule = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).rule();
+      next = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).nextRule();
       routing.ifPresent(
           known -> {
             known.nodes().forEach(node -> byName.put(node.name(), node));
@@ -182,6 +190,10 @@ public final class ClusterDirectory {
                     group ->
                         slotEpochs.put(group.name(), known.sharding().slotEpochOf(group.name())));
           });
+    }
+
+    SlotRule next(boolean expected) {
+      return expected && !fenced ? rule.withHashTags(!rule.hashTags()) : next;
     }
 
     private void own(GroupRecord group) {

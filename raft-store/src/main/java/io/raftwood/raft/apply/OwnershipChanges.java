@@ -25,7 +25,7 @@ record OwnershipChanges(MachineTable machines) {
 
   boolean allows(StorageView view, Ownership now, KernelCommand.Split command) {
     return command.cut() == now.cut()
-        && command.rule() == now.rule()
+        && command.rule().equals(now.rule())
         && command.epoch() > now.epoch()
         && isSettled(view);
   }
@@ -39,7 +39,7 @@ record OwnershipChanges(MachineTable machines) {
             now.revision(),
             Ownership.NO_CUT,
             now.hasSplit(),
-            command.fenced())
+            command.next())
         : now;
   }
 

@@ -155,7 +155,7 @@ public sealed interface KernelCommand {
         f ->
             new PrepareSplit(
                 f.field(PrepareSplit::slots, SlotRange.LAYOUT),
-                f.oneOf(PrepareSplit::rule, List.of(SlotRule.values())),
+                f.field(PrepareSplit::rule, SlotRule.LAYOUT),
                 f.count(PrepareSplit::epoch, 0, Integer.MAX_VALUE),
                 f.u16(PrepareSplit::cut));
 
@@ -192,7 +192,7 @@ public sealed interface KernelCommand {
             new Split(
                 f.text(Split::child),
                 f.count(Split::cut, 1, Slot.COUNT - 1),
-                f.oneOf(Split::rule, List.of(SlotRule.values())),
+                f.field(Split::rule, SlotRule.LAYOUT),
                 f.count(Split::epoch, 1, Integer.MAX_VALUE),
                 f.list(Split::founders, PeerId.LAYOUT));
 
@@ -218,17 +218,22 @@ public sealed interface KernelCommand {
   /**
    * Follows a step of a change of the slot rule. Does nothing in a group that has reached {@code
    * epoch}. All fields are those of the cluster map.
+   *
+   * @param next see {@link Ownership#next}
    */
-  record AdoptRule(SlotRange slots, SlotRule rule, int epoch, boolean fenced)
+  record AdoptRule(SlotRange slots, SlotRule rule, int epoch, SlotRule next)
       implements KernelCommand {
     private static final int TAG = 7;
     private static final Layout<AdoptRule> LAYOUT =
-        f ->
-            new AdoptRule(
-                f.field(AdoptRule::slots, SlotRange.LAYOUT),
-                f.oneOf(AdoptRule::rule, List.of(SlotRule.values())),
-                f.count(AdoptRule::epoch, 1, Integer.MAX_VALUE),
-                f.flag(AdoptRule::fenced));
+        f -> {
+          SlotRange slots = f.field(AdoptRule::slots, SlotRange.LAYOUT);
+          SlotRule rule = f.field(AdoptRule::rule, SlotRule.LAYOUT);
+          return new AdoptRule(
+              slots,
+              rule,
+              f.count(AdoptRule::epoch, 1, Integer.MAX_VALUE),
+              f.field(AdoptRule::next, rule.nextLayout()));
+        };
 
     @Override
     public <R> R dispatch(Handler<R> handler) {

@@ -1,13 +1,14 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.Awaited;
+import io.raftwood.redis.Footprint;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
@@ -297,8 +298,8 @@ public final class BlockedCall {
     return node.groupOf(keys());
   }
 
-  private List<Bytes> keys() {
-    return call.command().keys();
+  private List<DatabaseKey> keys() {
+    return Footprint.of(call.command()).keys();
   }
 
   private void ask(RedisCommand command, Consumer<RedisReply> then, Consumer<Throwable> failed) {

@@ -3,6 +3,7 @@ package io.raftwood.redis.blocking;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.PeerService;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.redis.ReceiptOwner;
 import java.security.SecureRandom;
@@ -92,7 +93,7 @@ public final class Blocking implements PeerService {
     return lastId.incrementAndGet();
   }
 
-  void addWait(NodeWaits.Wait wait, List<Bytes> keys) {
+  void addWait(NodeWaits.Wait wait, List<DatabaseKey> keys) {
     execute(() -> waits.add(wait, keys));
   }
 
@@ -104,11 +105,11 @@ public final class Blocking implements PeerService {
     return receipts;
   }
 
-  boolean areParted(List<Bytes> keys) {
+  boolean areParted(List<DatabaseKey> keys) {
     return groupOf(keys).isEmpty();
   }
 
-  Optional<String> groupOf(List<Bytes> keys) {
+  Optional<String> groupOf(List<DatabaseKey> keys) {
     return host.groupOf(keys);
   }
 

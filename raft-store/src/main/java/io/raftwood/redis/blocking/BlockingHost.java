@@ -4,13 +4,13 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.GenericCommand;
@@ -65,17 +65,18 @@ public record BlockingHost(
   }
 
   /** The group that has all of {@code keys}, if one does. */
-  Optional<String> groupOf(List<Bytes> keys) {
+  Optional<String> groupOf(List<DatabaseKey> keys) {
     return groups
-        .groupOf(RoutingKey.of(keys.get(0)))
+        .groupOf(keys.get(0))
         .filter(group -> keys.stream().allMatch(ownedBy(group)))
         .map(KvGroups.Group::name);
   }
 
   /** Tests whether a key lies in {@code group}. */
-  Predicate<Bytes> ownedBy(KvGroups.Group group) {
+  Predicate<DatabaseKey> ownedBy(KvGroups.Group group) {
     SlotRule rule = groups.rule();
-    return key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
+    return key ->
+        group.slots().equals(SlotRange.ALL) || group.slots().contains(key.placement(rule));
   }
 
   /** The leader of {@code group}, as far as this node knows. */

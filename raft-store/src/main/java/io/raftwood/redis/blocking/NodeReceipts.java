@@ -1,7 +1,7 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
@@ -41,20 +41,20 @@ final class NodeReceipts {
   /** A sent take. If a split separates its keys, any of their groups may have its receipt. */
   private static final class Take {
     /** The keys whose groups have not been told the outcome yet. */
-    private List<Bytes> keys;
+    private List<DatabaseKey> keys;
 
     private OptionalLong outcome = OptionalLong.empty();
 
-    Take(List<Bytes> keys) {
+    Take(List<DatabaseKey> keys) {
       this.keys = keys;
     }
 
-    boolean concerns(Predicate<Bytes> owned) {
+    boolean concerns(Predicate<DatabaseKey> owned) {
       return keys.stream().anyMatch(owned);
     }
 
     /** Notes that the group of the {@code owned} keys was told; true if it was the last. */
-    boolean told(Predicate<Bytes> owned) {
+    boolean told(Predicate<DatabaseKey> owned) {
       keys = keys.stream().filter(owned.negate()).toList();
       return keys.isEmpty();
     }
@@ -69,7 +69,7 @@ final class NodeReceipts {
   /**
    * The serial for a take. It ends with {@link #unused}, {@link #delivered} or {@link #putBack}.
    */
-  synchronized long begin(List<Bytes> keys) {
+  synchronized long begin(List<DatabaseKey> keys) {
     open.put(nextSerial, new Take(keys));
     return nextSerial++;
   }
@@ -109,7 +109,7 @@ final class NodeReceipts {
   }
 
   private void settle(KvGroups.Group group, int slotEpoch) {
-    Predicate<Bytes> owned = host.ownedBy(group);
+    Predicate<DatabaseKey> owned = host.ownedBy(group);
     next(group.name(), owned)
         .ifPresent(
             settle -> {
@@ -125,7 +125,8 @@ final class NodeReceipts {
             });
   }
 
-  private synchronized Optional<InternalCommand.Settle> next(String group, Predicate<Bytes> owned) {
+  private synchronized Optional<InternalCommand.Settle> next(
+      String group, Predicate<DatabaseKey> owned) {
     if (sending.contains(group)) {
       return Optional.empty();
     }
@@ -152,7 +153,7 @@ final class NodeReceipts {
 
   /** {@code finished} is null after a failure; the command is then resent at the next tick. */
   private void replied(
-      String group, Predicate<Bytes> owned, InternalCommand.Settle settle, Boolean finished) {
+      String group, Predicate<DatabaseKey> owned, InternalCommand.Settle settle, Boolean finished) {
     synchronized (this) {
       sending.remove(group);
       if (!Boolean.TRUE.equals(finished)) {

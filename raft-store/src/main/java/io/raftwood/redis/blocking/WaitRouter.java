@@ -1,6 +1,6 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.DatabaseKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ final class WaitRouter {
   private final Map<Long, Placed> waits = new LinkedHashMap<>();
   private int slotEpoch;
 
-  private record Placed(NodeWaits.Wait entry, List<Bytes> keys, String group) {}
+  private record Placed(NodeWaits.Wait entry, List<DatabaseKey> keys, String group) {}
 
   WaitRouter(BlockingHost host, Function<String, NodeWaits> newGroup) {
     this.host = host;
@@ -32,7 +32,7 @@ final class WaitRouter {
    * @param keys all keys of the call. If a split has separated them, the call is woken and then
    *     refused like a new one
    */
-  void add(NodeWaits.Wait wait, List<Bytes> keys) {
+  void add(NodeWaits.Wait wait, List<DatabaseKey> keys) {
     Optional<String> group = host.groupOf(keys);
     if (!group.equals(Optional.ofNullable(waits.get(wait.id())).map(Placed::group))) {
       remove(wait.id());

@@ -61,7 +61,7 @@ final class ListingCommands {
   }
 
   private RedisReply run(RedisListing listing) {
-    context.requireAllSlots();
+    context.requireWhole(context.database());
     if (listing instanceof RedisListing.Keys keys) {
       return keys(keys.pattern());
     }
@@ -171,6 +171,7 @@ final class ListingCommands {
   }
 
   private RedisReply flush(List<Integer> databases) {
+    databases.forEach(context::requireWhole);
     if (!databases.stream().allMatch(context::mayFlush)) {
       return RedisErrors.flushRefusal(databases.get(0));
     }

@@ -16,6 +16,7 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.DatabaseCodec;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /** A view of the groups that directs listings to one database. */
@@ -41,14 +42,19 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
     return client.read(key, new Query(RedisCommand.FAMILY, wrapped), options);
   }
 
+  /** A pinned database depends on no other group, unless its pin is about to change. */
   @Override
   public List<Group> groups() {
-    return all.groups();
+    List<Group> groups = all.groups();
+    OptionalInt pin = all.rule().pinOf(database);
+    return pin.isPresent() && pin.equals(all.nextRule().pinOf(database))
+        ? groups.stream().filter(group -> group.slots().contains(pin.getAsInt())).toList()
+        : groups;
   }
 
   @Override
   public SlotRule rule() {
-    return all.rule();
+    return all.rule().in(database);
   }
 
   @Override
@@ -68,7 +74,7 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
       return all.query(group, query, options);
     }
     Group named =
-        groups().stream().filter(one -> one.name().equals(group)).findFirst().orElseThrow();
+        all.groups().stream().filter(one -> one.name().equals(group)).findFirst().orElseThrow();
     return read(
             named.slots().from(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
         .thenApply(

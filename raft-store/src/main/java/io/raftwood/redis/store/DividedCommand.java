@@ -2,10 +2,13 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -51,7 +54,9 @@ final class DividedCommand {
     if (plain instanceof RedisTransaction transaction) {
       return writes
           && transaction.watched().isEmpty()
-          && transaction.calls().stream().noneMatch(KeyRoute::needsAllSlots);
+          && transaction.calls().stream()
+              .noneMatch(
+                  call -> call.has(CommandFlag.ALL_GROUPS) || call.has(CommandFlag.ALL_KEYS));
     }
     if (plain instanceof RedisWrite.SetMany many) {
       return writes && !many.ifNoneExists();
@@ -63,14 +68,14 @@ final class DividedCommand {
 
   /** Divides a divisible command; empty if one call of a transaction spans groups. */
   static Optional<DividedCommand> of(RedisCommand command, KeyRoute route) {
-    List<Bytes> keys = RedisTransaction.keys(command);
-    List<List<Bytes>> items =
+    List<DatabaseKey> keys = route.footprint().keys();
+    List<List<DatabaseKey>> items =
         command instanceof RedisTransaction transaction
-            ? transaction.calls().stream().map(RedisTransaction::keys).toList()
+            ? transaction.calls().stream().map(call -> Footprint.of(call).keys()).toList()
             : keys.stream().map(List::of).toList();
     Map<Integer, List<Integer>> byGroup = new LinkedHashMap<>();
     for (int i = 0; i < items.size(); i++) {
-      List<Bytes> own = items.get(i);
+      List<DatabaseKey> own = items.get(i);
       int group = route.groupOf((own.isEmpty() ? keys : own).get(0));
       if (own.size() > 1 && own.stream().anyMatch(key -> route.groupOf(key) != group)) {
         return Optional.empty();

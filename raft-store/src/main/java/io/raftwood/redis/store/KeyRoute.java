@@ -1,14 +1,12 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.SlotsMovedException;
-import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisTransaction;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,28 +16,23 @@ import java.util.Optional;
  */
 final class KeyRoute implements RoutingKey {
   private final KvGroups groups;
-  private final List<Bytes> keys;
-  private final boolean needsAllSlots;
+  private final Footprint footprint;
   private final int slotEpoch;
   private final List<KvGroups.Group> all;
   private final SlotRule rule;
   private final Optional<SlotRange> slots;
 
-  KeyRoute(KvGroups groups, RedisCommand command, List<Bytes> keys) {
+  KeyRoute(KvGroups groups, RedisCommand command) {
     this.groups = groups;
-    this.keys = keys;
-    needsAllSlots =
-        command instanceof RedisTransaction transaction
-            && transaction.calls().stream().anyMatch(KeyRoute::needsAllSlots);
+    footprint = Footprint.of(command);
     slotEpoch = groups.slotEpoch();
     all = groups.groups();
     rule = groups.rule();
     slots = common(all, rule);
   }
 
-  /** Whether a transaction with {@code call} needs a group that has all slots. */
-  static boolean needsAllSlots(RedisCommand call) {
-    return call.has(CommandFlag.ALL_GROUPS) || call.has(CommandFlag.ALL_KEYS);
+  Footprint footprint() {
+    return footprint;
   }
 
   int groupCount() {
@@ -57,13 +50,17 @@ final class KeyRoute implements RoutingKey {
 
   /** Whether the keys' slots are undecided, because the slot rule is being changed. */
   boolean awaitsRule() {
-    return groups.isRuleChanging()
-        && keys.stream().anyMatch(key -> SlotRule.HASH_TAGS.tagOf(key).isPresent());
+    SlotRule next = groups.nextRule();
+    return !next.equals(rule)
+        && (common(all, next).isPresent()
+            || (next.hashTags() != rule.hashTags()
+                && footprint.keys().stream()
+                    .anyMatch(key -> SlotRule.HASH_TAGS.tagOf(key.name()).isPresent())));
   }
 
   /** The position of the group that had {@code key}. */
-  int groupOf(Bytes key) {
-    int slot = rule.slotOf(key);
+  int groupOf(RoutingKey key) {
+    int slot = key.placement(rule);
     int at = 0;
     while (!all.get(at).slots().contains(slot)) {
       at++;
@@ -73,27 +70,21 @@ final class KeyRoute implements RoutingKey {
 
   @Override
   public int placement(SlotRule now) {
-    if ((now == rule && !isOutdated() ? slots : common(groups.groups(), now)).isEmpty()) {
+    if ((now.equals(rule) && !isOutdated() ? slots : common(groups.groups(), now)).isEmpty()) {
       throw new SlotsMovedException("the keys' group");
     }
-    return firstSlot(now);
-  }
-
-  private int firstSlot(SlotRule under) {
-    return keys.isEmpty() ? 0 : under.slotOf(keys.get(0));
+    return footprint.placement(now);
   }
 
   private Optional<SlotRange> common(List<KvGroups.Group> among, SlotRule under) {
     if (among.size() == 1) {
       return Optional.of(among.get(0).slots());
     }
-    int first = firstSlot(under);
+    int first = footprint.placement(under);
     return among.stream()
         .map(KvGroups.Group::slots)
         .filter(range -> range.contains(first))
         .findFirst()
-        .filter(
-            range ->
-                !needsAllSlots && keys.stream().allMatch(key -> range.contains(under.slotOf(key))));
+        .filter(range -> footprint.liesIn(range, under));
   }
 }

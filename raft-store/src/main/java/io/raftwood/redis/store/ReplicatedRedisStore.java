@@ -8,6 +8,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -18,6 +19,7 @@ import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation.Mode;
@@ -86,16 +88,16 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (command instanceof RedisListing listing) {
       return list(listing, options, bytes -> {});
     }
-    List<Bytes> keys = RedisTransaction.keys(command);
     RedisCommand plain = InDatabase.unwrap(command);
-    if (keys.size() == 1 && (plain instanceof RedisWrite || plain instanceof RedisRead)) {
+    if ((plain instanceof RedisWrite || plain instanceof RedisRead)
+        && RedisTransaction.keys(plain).size() == 1) {
       // One key has a slot, whatever the groups are, and a record does not carry their bounds.
-      return send(command, RoutingKey.of(keys.get(0)), SlotRange.ALL, options);
+      return send(command, Footprint.of(command), SlotRange.ALL, options);
     }
     if (command.has(CommandFlag.ALL_GROUPS)) {
       return groups.replanning(options.alone(), planned -> sendToAll(command, planned));
     }
-    KeyRoute route = new KeyRoute(groups, command, keys);
+    KeyRoute route = new KeyRoute(groups, command);
     if (route.slots().isEmpty()) {
       return route.groupCount() == 0 ? withoutMap() : divide(command, route, options);
     }
@@ -114,8 +116,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private CompletableFuture<Replicated<RedisReply>> divide(
       RedisCommand command, KeyRoute route, RequestOptions options) {
     if (route.awaitsRule()) {
-      return CompletableFuture.failedFuture(
-          new GroupUnavailableException("hash tags are being turned on or off"));
+      return CompletableFuture.failedFuture(new GroupUnavailableException(SlotRule.CHANGING));
     }
     if (command instanceof RedisTransaction calls
         && calls.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_KEYS))) {
@@ -138,7 +139,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   public CompletableFuture<Optional<List<RedisReply>>> executeRun(
       List<RedisCommand> run, RequestOptions options) {
     RedisTransaction together = new RedisTransaction(Map.of(), run);
-    KeyRoute route = new KeyRoute(groups, together, RedisTransaction.keys(together));
+    KeyRoute route = new KeyRoute(groups, together);
     if (route.slots().isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -314,7 +315,8 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (plain instanceof RedisListing.Clear clear) {
       return clear(clear.databases(selected), options);
     }
-    DatabaseClient database = new DatabaseClient(selected, client, groups);
+    DatabaseClient database =
+        new DatabaseClient(plain instanceof RedisListing.Sizes ? 0 : selected, client, groups);
     return new KeyListing(database, database, options.alone(), memory).reply(plain);
   }
 

@@ -64,10 +64,12 @@ class RuleCheckTest {
 
   @Test
   void theFenceHasAnEpochOfItsOwnAndStopsScripts() {
-    group.apply(new KernelCommand.AdoptRule(LOWER, SlotRule.WHOLE_NAME, 1, true).toCommand());
-    group.apply(new KernelCommand.AdoptRule(LOWER, SlotRule.HASH_TAGS, 1, false).toCommand());
+    group.apply(
+        new KernelCommand.AdoptRule(LOWER, SlotRule.WHOLE_NAME, 1, SlotRule.HASH_TAGS).toCommand());
+    group.apply(
+        new KernelCommand.AdoptRule(LOWER, SlotRule.HASH_TAGS, 1, SlotRule.HASH_TAGS).toCommand());
     assertThat(OwnershipRow.read(group.tablet()))
-        .isEqualTo(new Ownership(LOWER, SlotRule.WHOLE_NAME, 1, 0, 0, false, true));
+        .isEqualTo(new Ownership(LOWER, SlotRule.WHOLE_NAME, 1, 0, 0, false, SlotRule.HASH_TAGS));
     String script = "return redis.call('get',ARGV[1])";
     assertThat(group.call("eval_ro", script, "0", "a")).isEqualTo(RedisReply.NIL);
     assertThat(group.call("eval_ro", script, "0", "{zz}1").toString()).contains("CROSSSLOT");
@@ -76,7 +78,9 @@ class RuleCheckTest {
   private String obstacle() {
     RuleCheck.Page page = new RuleCheck.Page("", Bytes.EMPTY);
     do {
-      page = new RuleCheck(LOWER, SlotRule.HASH_TAGS, page.next()).run(group.tablet());
+      page =
+          new RuleCheck(LOWER, SlotRule.HASH_TAGS, page.next())
+              .run(group.tablet(), SlotRule.WHOLE_NAME);
     } while (!page.next().isEmpty());
     return page.obstacle();
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Listings of all groups under both slot rules, while groups split. */
 @Tag("long")
@@ -102,8 +102,12 @@ class SplitListingsTest {
         });
   }
 
+  static List<SlotRule> rules() {
+    return List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS);
+  }
+
   @ParameterizedTest
-  @EnumSource(SlotRule.class)
+  @MethodSource("rules")
   void aNodeListsAndCountsEachRecordOnce(SlotRule rule) {
     SlotRange window = new SlotRange(50, 900);
     KvQuery.ListRecords query = new KvQuery.ListRecords(window, 0, 1000, false);

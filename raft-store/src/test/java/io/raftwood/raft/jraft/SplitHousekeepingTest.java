@@ -52,7 +52,9 @@ class SplitHousekeepingTest {
   @Test
   void aChangeOfTheRuleLeavesNothingToFree() {
     SplitHousekeeping housekeeping = start();
-    apply(new KernelCommand.AdoptRule(LOWER, RULE, 2, true).toCommand());
+    apply(
+        new KernelCommand.AdoptRule(LOWER, RULE, 2, RULE.withHashTags(!RULE.hashTags()))
+            .toCommand());
 
     assertThat(housekeeping.hasFreed()).isTrue();
   }

@@ -137,7 +137,7 @@ class SeveralKeysTest {
 
   private void without(String call, String... down) {
     RedisCommand command = parse(call);
-    DividedCommand.of(command, new KeyRoute(shards, command, RedisTransaction.keys(command)))
+    DividedCommand.of(command, new KeyRoute(shards, command))
         .orElseThrow()
         .run(
             part ->

@@ -10,14 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commands on the keys of all groups under both slot rules, while groups split. */
 class SplitKeyListingTest {
   private static final int DATABASE = 3;
 
+  static List<SlotRule> rules() {
+    return List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS);
+  }
+
   @ParameterizedTest
-  @EnumSource(SlotRule.class)
+  @MethodSource("rules")
   void eachKeyIsListedAndCountedOnce(SlotRule rule) {
     InMemoryShards groups = new InMemoryShards(rule);
     List<String> names = fill(groups, 2400);
@@ -35,7 +39,7 @@ class SplitKeyListingTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SlotRule.class)
+  @MethodSource("rules")
   void aFlushLeavesNothingWheneverAGroupSplits(SlotRule rule) {
     for (int request = 0; request < 12; request++) {
       InMemoryShards groups = new InMemoryShards(rule);
@@ -50,7 +54,7 @@ class SplitKeyListingTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SlotRule.class)
+  @MethodSource("rules")
   void aRandomKeyIsFoundInAnyGroup(SlotRule rule) {
     InMemoryShards groups = new InMemoryShards(rule);
     groups.split('a');

@@ -11,7 +11,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
@@ -127,7 +126,7 @@ public final class BackupHandler {
     fields.put("clockMillis", position.clockMillis());
     fields.put("firstSlot", view.slots().from());
     fields.put("endSlot", view.slots().to());
-    fields.put("hashTags", view.rule() == SlotRule.HASH_TAGS);
+    fields.put("hashTags", view.rule().hashTags());
     fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
     return fields;
   }

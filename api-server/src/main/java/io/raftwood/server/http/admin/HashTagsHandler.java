@@ -43,10 +43,10 @@ public record HashTagsHandler(ClusterAdmin admin) {
   private static Reply json(Sharding sharding) {
     RuleChange change = sharding.ruleChange();
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("enabled", sharding.rule() == SlotRule.HASH_TAGS);
-    fields.put("changing", change.isInProgress());
+    fields.put("enabled", sharding.rule().hashTags());
+    fields.put("changing", change.pins().isEmpty() && change.isInProgress());
     fields.put("version", change.version());
-    if (!change.obstacle().isEmpty()) {
+    if (change.pins().isEmpty() && !change.obstacle().isEmpty()) {
       fields.put("obstacle", change.obstacle());
     }
     return AdminHandler.json(fields);

@@ -101,6 +101,7 @@ public final class ImportKeysHandler {
       Optional<Bytes> idempotencyKey,
       Function<List<Bytes>, RedisCommand> command,
       Function<List<Part>, Reply> reply) {
+    int database = database(call);
     List<Bytes> names = names(call.body());
     RequestOptions options =
         new RequestOptions(
@@ -115,18 +116,21 @@ public final class ImportKeysHandler {
         reads,
         () ->
             groups
-                .replanning(options, planned -> inGroups(names, command, planned))
+                .replanning(options, planned -> inGroups(database, names, command, planned))
                 .thenApply(checked));
   }
 
   private CompletableFuture<List<Part>> inGroups(
-      List<Bytes> names, Function<List<Bytes>, RedisCommand> command, RequestOptions options) {
+      int database,
+      List<Bytes> names,
+      Function<List<Bytes>, RedisCommand> command,
+      RequestOptions options) {
     List<KvGroups.Group> all = groups.groups();
     if (all.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    SlotRule rule = groups.rule();
+    SlotRule rule = groups.rule().in(database);
     List<CompletableFuture<Part>> parts = new ArrayList<>();
     for (KvGroups.Group group : all) {
       List<Bytes> own =

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine.blocking;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.Layout;
+import io.raftwood.raft.Ownership;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -18,19 +19,24 @@ import java.util.Optional;
  *
  * @param revision of the command that took it
  * @param reply encoded
+ * @param database of the key. Below the feature level of pins, 0 unless there is a source
  * @param key that it was taken from, or the first of them; the receipt goes with it in a split
  * @param source empty if the call has left what it took in another list, or as pending entries
  */
-record Receipt(long revision, Bytes reply, Bytes key, Optional<Source> source) {
+record Receipt(long revision, Bytes reply, int database, Bytes key, Optional<Source> source) {
+  /** Format 2 adds the database where no source tells it. */
   static final Layout<Receipt> LAYOUT =
-      Layout.inFormat(
-          1,
-          f ->
-              new Receipt(
-                  f.varint(Receipt::revision),
-                  f.sized(Receipt::reply),
-                  f.sized(Receipt::key),
-                  f.optional(Receipt::source, Source.LAYOUT)));
+      f -> {
+        int format =
+            f.count(receipt -> receipt.source.isEmpty() && receipt.database != 0 ? 2 : 1, 1, 2);
+        long revision = f.varint(Receipt::revision);
+        Bytes reply = f.sized(Receipt::reply);
+        Bytes key = f.sized(Receipt::key);
+        Optional<Source> source = f.optional(Receipt::source, Source.LAYOUT);
+        int database =
+            format == 2 ? f.u8(Receipt::database) : source.map(Source::database).orElse(0);
+        return new Receipt(revision, reply, database, key, source);
+      };
 
   /**
    * Where the elements go back to.
@@ -44,6 +50,11 @@ record Receipt(long revision, Bytes reply, Bytes key, Optional<Source> source) {
                 f.u8(Source::database),
                 f.oneOf(Source::end, List.of(BlockingPop.End.values())),
                 f.varint(Source::expiryMillis));
+  }
+
+  /** Whether a split has given its key to another group. */
+  boolean isForeign(Ownership group) {
+    return group.in(database).isForeign(key);
   }
 
   /** Puts the elements back, unless the key has expired or has another type by now. */

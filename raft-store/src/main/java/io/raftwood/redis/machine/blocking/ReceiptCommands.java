@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.PoppedKeys;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
@@ -59,9 +60,14 @@ public final class ReceiptCommands {
       return taken(0, taken.reply());
     }
     ApplyContext apply = context.stored().context();
+    boolean withDatabase = taken.source().isPresent() || context.level() >= SlotRule.PINS_LEVEL;
     Receipt receipt =
         new Receipt(
-            apply.revision(), RedisReplyCodec.encode(taken.reply()), taken.key(), taken.source());
+            apply.revision(),
+            RedisReplyCodec.encode(taken.reply()),
+            withDatabase ? context.database() : 0,
+            taken.key(),
+            taken.source());
     apply.budget().take(receipt.reply().length());
     receipts.add(take.serial(), receipt);
     receipts.save();

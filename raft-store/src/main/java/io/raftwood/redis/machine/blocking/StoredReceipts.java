@@ -77,7 +77,7 @@ public final class StoredReceipts {
     }
     try (StorageCursor rows = group.view().scan(KeyRange.prefix(RECEIPTS))) {
       while (rows.next()) {
-        if (group.ownership().isForeign(Receipt.LAYOUT.decode(rows.value()).key())) {
+        if (Receipt.LAYOUT.decode(rows.value()).isForeign(group.ownership())) {
           owners.merge(ReceiptOwner.LAYOUT.decode(ownerOf(rows.key())), -1L, Long::sum);
         }
       }
@@ -86,7 +86,7 @@ public final class StoredReceipts {
   }
 
   private static Optional<KeyRange> trim(ApplyContext context, Bytes key, Bytes value) {
-    if (context.ownership().isForeign(Receipt.LAYOUT.decode(value).key())) {
+    if (Receipt.LAYOUT.decode(value).isForeign(context.ownership())) {
       Bytes ownerRow = OWNERS.concat(ownerOf(key));
       Head head = Head.LAYOUT.decode(context.batch().get(ownerRow).orElseThrow());
       context.batch().put(ownerRow, Head.LAYOUT.encode(new Head(head.floor(), head.count() - 1)));
@@ -122,7 +122,7 @@ public final class StoredReceipts {
   void remove(long serial, Receipt receipt, boolean putsBack) {
     batch.delete(row(serial));
     count--;
-    if (context.found(0).context().ownership().isForeign(receipt.key())) {
+    if (receipt.isForeign(context.found(0).context().ownership())) {
       return;
     }
     Optional<Receipt.Source> source = receipt.source();

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
@@ -13,6 +14,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
@@ -139,7 +141,8 @@ public final class CommandContext {
         () -> {
           account().memory().beginCall();
           RedisSyntax.check(spec.form(), arguments);
-          spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
+          Footprint.keysOf(arguments, database, spec.keyFinder().apply(arguments))
+              .forEach(this::requireInGroup);
           if (spec.form().writes()) {
             beginWrite(spec, arguments);
             if (hasDefect(TestFault.DROP_SCRIPT_WRITE)) {
@@ -208,23 +211,28 @@ public final class CommandContext {
 
   /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
   public void requireInGroup(Bytes key) {
-    touched.ifPresent(span -> span.add(RoutingKey.of(key)));
+    requireInGroup(new DatabaseKey(database, key));
+  }
+
+  private void requireInGroup(DatabaseKey key) {
+    touched.ifPresent(span -> span.add(key));
     Ownership own = reads.ownership();
-    // At the first slot epoch a group does not know its slots, and several groups have no tags.
-    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.admits(key))) {
+    // At the first slot epoch a group does not know its slots, and several groups have no tags or
+    // pins.
+    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key.name())) : own.admits(key))) {
       throw new AbortedException(LimitErrors.OTHER_GROUP);
     }
   }
 
-  /** Aborts the command unless this group owns all slots. No split could keep that so. */
-  public void requireAllSlots() {
+  /** Aborts the command unless this group has every key of the database {@code whole}. */
+  public void requireWhole(int whole) {
     touched.ifPresent(
         span -> {
           span.add(rule -> 0);
           span.add(rule -> Slot.COUNT - 1);
         });
     Ownership own = reads.ownership();
-    if (!(own.epoch() == 0 ? invocation.slots() : own.slots()).equals(SlotRange.ALL)) {
+    if (!(own.epoch() == 0 ? invocation.slots().equals(SlotRange.ALL) : own.admitsAll(whole))) {
       throw new AbortedException(RedisErrors.SEVERAL_GROUPS);
     }
   }

@@ -1,0 +1,125 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.DatabaseKey;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * What a command needs in one group, as far as its arguments tell.
+ *
+ * @param keys each in the database in which the command uses it
+ * @param wholeDatabases those of which it needs every key. Database 0 is whole only in a group with
+ *     all slots
+ * @param database the one that places the command if it needs neither
+ */
+public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, int database)
+    implements RoutingKey {
+  private static final int COPY_OPTIONS = 3;
+
+  /** The footprint of anything but a {@link RedisListing}. */
+  public static Footprint of(RedisCommand command) {
+    if (command instanceof RedisTransaction transaction) {
+      return ofTransaction(transaction);
+    }
+    if (command instanceof GenericCommand generic) {
+      int database = generic.invocation().database();
+      return new Footprint(
+          keysOf(generic.invocation().arguments(), database, generic.keys()),
+          wholeDatabasesOf(generic),
+          database);
+    }
+    int database = command instanceof InDatabase wrapper ? wrapper.database() : 0;
+    return new Footprint(in(database, RedisTransaction.keys(command)), List.of(), database);
+  }
+
+  private static Footprint ofTransaction(RedisTransaction transaction) {
+    List<DatabaseKey> keys = new ArrayList<>();
+    Set<Integer> whole = new TreeSet<>();
+    transaction
+        .watched()
+        .keySet()
+        .forEach(one -> keys.add(new DatabaseKey(one.database(), one.key())));
+    int database = 0;
+    for (RedisCommand call : transaction.calls()) {
+      Footprint part = of(call);
+      keys.addAll(part.keys);
+      whole.addAll(part.wholeDatabases);
+      database = part.database;
+    }
+    return new Footprint(keys, List.copyOf(whole), database);
+  }
+
+  /** A script that is loaded for a pinned database is needed in no other group. */
+  private static List<Integer> wholeDatabasesOf(GenericCommand call) {
+    if (!call.has(CommandFlag.ALL_KEYS) && !call.has(CommandFlag.ALL_GROUPS)) {
+      return List.of();
+    }
+    List<Bytes> arguments = call.invocation().arguments();
+    boolean everywhere =
+        is("flushall", arguments.get(0))
+            || (is("script", arguments.get(0)) && is("flush", arguments.get(1)));
+    return List.of(everywhere ? 0 : call.invocation().database());
+  }
+
+  /**
+   * The {@code keys} among a call's checked {@code arguments}, and the target of a {@code MOVE}.
+   */
+  public static List<DatabaseKey> keysOf(List<Bytes> arguments, int selected, List<Bytes> keys) {
+    int target = selected;
+    if (is("move", arguments.get(0))) {
+      target = databaseOr(selected, arguments.get(2));
+    } else if (is("copy", arguments.get(0))) {
+      for (int at = COPY_OPTIONS; at + 1 < arguments.size(); at++) {
+        target = is("db", arguments.get(at)) ? databaseOr(selected, arguments.get(at + 1)) : target;
+      }
+    }
+    return target == selected
+        ? in(selected, keys)
+        : List.of(
+            new DatabaseKey(selected, keys.get(0)),
+            new DatabaseKey(target, keys.get(keys.size() - 1)));
+  }
+
+  /** The command itself refuses an argument that is no database. */
+  private static int databaseOr(int selected, Bytes argument) {
+    return IntStream.range(0, KvLimits.DATABASES)
+        .filter(database -> is(Integer.toString(database), argument))
+        .findFirst()
+        .orElse(selected);
+  }
+
+  private static boolean is(String word, Bytes argument) {
+    return argument.length() == word.length() && argument.toUtf8().equalsIgnoreCase(word);
+  }
+
+  private static List<DatabaseKey> in(int database, List<Bytes> names) {
+    List<DatabaseKey> keys = new ArrayList<>(names.size());
+    names.forEach(name -> keys.add(new DatabaseKey(database, name)));
+    return keys;
+  }
+
+  /** A slot of the only group that can have all of it. */
+  @Override
+  public int placement(SlotRule rule) {
+    return keys.isEmpty()
+        ? rule.pinOf(wholeDatabases.isEmpty() ? database : wholeDatabases.get(0)).orElse(0)
+        : keys.get(0).placement(rule);
+  }
+
+  /** Whether the group with {@code slots} has all of it. */
+  public boolean liesIn(SlotRange slots, SlotRule rule) {
+    return slots.equals(SlotRange.ALL)
+        || (slots.contains(placement(rule))
+            && wholeDatabases.stream()
+                .allMatch(whole -> rule.pinOf(whole).stream().anyMatch(slots::contains))
+            && keys.stream().allMatch(key -> slots.contains(key.placement(rule))));
+  }
+}
