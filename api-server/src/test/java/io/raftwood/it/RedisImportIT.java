@@ -305,13 +305,12 @@ class RedisImportIT {
 
   /** Redis 7.0 has no such fields: a script answers in the place of a newer one. */
   @Test
-  void aHashWithAFieldThatExpiresIsLeftOut() throws IOException {
-    source("HSET h a v b v");
-    relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, 5000}' 0\r\n");
-    assertThat(run(1))
-        .contains("0 keys written", "('h'): the hash has fields with their own expiry");
-    relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, -1}' 0\r\n");
-    assertAllArrives("1 key written");
+  void aHashKeepsItsOrderAndTheExpiriesOfItsFields() throws IOException {
+    source("HSET h c v a v b v");
+    relay.at("HPEXPIRETIME", time -> true, calls -> "EVAL 'return {-1, 4000000000000, -1}' 0\r\n");
+    assertThat(run(0)).contains("1 key written");
+    assertThat(target("HKEYS h")).isEqualTo(send(port, "HKEYS h\r\n", 1));
+    assertThat(target("HPEXPIRETIME h FIELDS 2 a b")).containsSubsequence(":4000000000000", ":-1");
   }
 
   @Test

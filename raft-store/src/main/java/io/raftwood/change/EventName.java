@@ -67,7 +67,10 @@ public enum EventName {
   XGROUP_CREATECONSUMER('t'),
   XGROUP_DELCONSUMER('t'),
   XGROUP_DESTROY('t'),
-  XGROUP_SETID('t');
+  XGROUP_SETID('t'),
+  HEXPIRE('h'),
+  HPERSIST('h'),
+  HEXPIRED('h');
 
   private static final EventName[] BY_NUMBER = values();
 

@@ -16,6 +16,7 @@ import io.raftwood.bytes.MalformedBytesException;
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
  * @param element of a list a {@link ListIndex}; of a stream, with the value, a {@link StreamPart}
  * @param value of a set's member empty, of a sorted set's member a {@link ScoreValue}
+ * @param fieldExpiryMillis the expiry of a hash's field; 0 = it has none of its own
  */
 public record ElementItem(
     ObjectType type,
@@ -24,13 +25,43 @@ public record ElementItem(
     long modRevision,
     long expiryMillis,
     Bytes element,
-    Bytes value) {
+    Bytes value,
+    long fieldExpiryMillis) {
   private static final int FORMAT = 1;
+  private static final int WITH_FIELD_EXPIRY = 2;
 
   /** At the offset where a record's item has its kind. */
   private static final int KIND = 4;
 
-  private static final int FIXED_BYTES = 40;
+  private static final int FIXED_BYTES = 48;
+
+  /** An element without an expiry of its own. */
+  public ElementItem(
+      ObjectType type,
+      Bytes object,
+      long created,
+      long modRevision,
+      long expiryMillis,
+      Bytes element,
+      Bytes value) {
+    this(type, object, created, modRevision, expiryMillis, element, value, 0);
+  }
+
+  public ElementItem withFieldExpiry(long millis) {
+    return new ElementItem(
+        type, object, created, modRevision, expiryMillis, element, value, millis);
+  }
+
+  /** The feature level from which a group can store it. */
+  public int level() {
+    return fieldExpiryMillis == 0 ? type.level() : KvLimits.FIELD_EXPIRY_LEVEL;
+  }
+
+  /** Whether it or its object has expired at {@code clockMillis}. */
+  public boolean isExpiredAt(long clockMillis) {
+    return expiryMillis != 0 && expiryMillis <= clockMillis
+        || fieldExpiryMillis != 0 && fieldExpiryMillis <= clockMillis;
+  }
 
   /** Whether {@code item} is an element's item rather than a record's. */
   public static boolean isOne(Bytes item) {
@@ -44,9 +75,14 @@ public record ElementItem(
    */
   public Bytes encode() {
     RecordFields.require(isInBounds(), "an element of an object");
-    return new ByteWriter(FIXED_BYTES + object.length() + element.length() + value.length())
-        .u8(FORMAT)
-        .u8(KIND)
+    ByteWriter writer =
+        new ByteWriter(FIXED_BYTES + object.length() + element.length() + value.length())
+            .u8(fieldExpiryMillis == 0 ? FORMAT : WITH_FIELD_EXPIRY)
+            .u8(KIND);
+    if (fieldExpiryMillis != 0) {
+      writer.u64(fieldExpiryMillis);
+    }
+    return writer
         .u8(type.number())
         .sized(object)
         .u64(created)
@@ -66,7 +102,8 @@ public record ElementItem(
     ByteReader reader = new ByteReader(bytes);
     int format = reader.u8();
     int kind = reader.u8();
-    if (format != FORMAT || kind != KIND) {
+    long fieldExpiry = format == WITH_FIELD_EXPIRY ? reader.u64() : 0;
+    if (format != FORMAT && fieldExpiry == 0 || kind != KIND) {
       throw new MalformedBytesException("an item of format " + format + ", kind " + kind);
     }
     int type = reader.u8();
@@ -79,7 +116,8 @@ public record ElementItem(
             reader.u64(),
             reader.u64(),
             reader.sized(),
-            reader.rest());
+            reader.rest(),
+            fieldExpiry);
     if (!item.isInBounds()) {
       throw new MalformedBytesException("an element of an object, out of bounds");
     }
@@ -89,7 +127,8 @@ public record ElementItem(
   private boolean isInBounds() {
     boolean named = !object.isEmpty() && object.length() <= KvLimits.KEY_BYTES_MAX;
     boolean numbered = created >= 0 && modRevision >= 0 && expiryMillis >= 0;
-    return named && numbered && element.length() <= KvLimits.ELEMENT_BYTES_MAX && fits();
+    boolean timed = fieldExpiryMillis == 0 || fieldExpiryMillis > 0 && type == ObjectType.HASH;
+    return named && numbered && timed && element.length() <= KvLimits.ELEMENT_BYTES_MAX && fits();
   }
 
   private boolean fits() {

@@ -67,6 +67,12 @@ public final class KvLimits {
   /** The feature level from which an object may be a list or a stream. */
   public static final int SEQUENCE_LEVEL = FeatureLevel.RELEASE_1_0;
 
+  /** The feature level from which the fields of a Redis hash can expire. */
+  public static final int FIELD_EXPIRY_LEVEL = FeatureLevel.RELEASE_1_1;
+
+  /** The feature level from which small hashes and sets of integers have the order of Redis. */
+  public static final int SMALL_ORDER_LEVEL = FeatureLevel.RELEASE_1_1;
+
   /**
    * The {@link io.raftwood.level.FeatureLevel} from which on a purge removes fewer records if they
    * are large.

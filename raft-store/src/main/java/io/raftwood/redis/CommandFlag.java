@@ -15,6 +15,10 @@ public enum CommandFlag {
    * With {@link #RETURNS_DATA}: the reply may have 8 MiB, like the reply to a large transaction.
    */
   LONG_REPLY,
+  /**
+   * A write that replies with a number for each argument. With very many it {@link #RETURNS_DATA}.
+   */
+  NUMBER_PER_ARGUMENT,
   /** A write that is sent as a read if it has only one key, and so no destination. */
   OPTIONAL_DESTINATION,
   /** Outside of transactions and scripts, the command may block until data is available. */

@@ -16,6 +16,9 @@ public record Expiry(Rule rule, long millis) {
   /** The longest TTL: adding it to a clock below 2^53 does not overflow. */
   public static final long AFTER_MAX = Long.MAX_VALUE - (1L << 53);
 
+  /** Marks an expiry that has already passed; sorts before all others. */
+  public static final long OVER = -1;
+
   /** The meaning of {@code millis}. */
   public enum Rule {
     NEVER,
@@ -45,5 +48,15 @@ public record Expiry(Rule rule, long millis) {
 
   public boolean isTimed() {
     return rule.isTimed();
+  }
+
+  /** The new expiry, given the {@code present} one: 0 = never, {@link #OVER} = already passed. */
+  public long resolve(long clockMillis, long present) {
+    return switch (rule) {
+      case NEVER -> 0;
+      case KEPT -> present;
+      case AFTER -> millis > 0 ? clockMillis + millis : OVER;
+      case AT -> millis > clockMillis ? millis : OVER;
+    };
   }
 }

@@ -17,6 +17,9 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
   /** The {@link io.raftwood.level.FeatureLevel} of groups that have such commands. */
   public static final int FIRST_LEVEL = FeatureLevel.RELEASE_1_0;
 
+  /** So many numbers fit a plain result. */
+  private static final int PLAIN_NUMBERS_MAX = 1000;
+
   public GenericCommand {
     keys = List.copyOf(keys);
     flags = Set.copyOf(flags);
@@ -29,7 +32,9 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   @Override
   public boolean repliesWithValue() {
-    return has(CommandFlag.RETURNS_DATA);
+    return has(CommandFlag.RETURNS_DATA)
+        || has(CommandFlag.NUMBER_PER_ARGUMENT)
+            && invocation.arguments().size() > PLAIN_NUMBERS_MAX;
   }
 
   @Override

@@ -208,7 +208,20 @@ public sealed interface RedisWrite extends RedisCommand {
     /** {@code LT}: the new expiry is earlier, or the key has none. */
     SOONER,
     /** {@code XX LT}: the new expiry is earlier than an existing one. */
-    SOME_SOONER
+    SOME_SOONER;
+
+    /** Whether the expiry {@code present}, 0 for none, may be replaced by {@code next}. */
+    public boolean allows(long present, long next) {
+      boolean expires = present != 0;
+      return switch (this) {
+        case ALWAYS -> true;
+        case NONE -> !expires;
+        case SOME -> expires;
+        case LATER -> expires && next > present;
+        case SOONER -> !expires || next < present;
+        case SOME_SOONER -> expires && next < present;
+      };
+    }
   }
 
   /**

@@ -72,7 +72,8 @@ record TimeShift(Map<String, Long> leads) {
               item.modRevision(),
               earlier(item.expiryMillis(), lead),
               item.element(),
-              item.type() == ObjectType.STREAM ? streamValue(item, lead) : item.value())
+              item.type() == ObjectType.STREAM ? streamValue(item, lead) : item.value(),
+              earlier(item.fieldExpiryMillis(), lead))
           .encode();
     }
     RecordItem item = RecordItem.decode(bytes);

@@ -15,6 +15,9 @@ final class ElementLines {
   /** {@code kind} of an element. */
   static final String ELEMENT = "element";
 
+  /** The member with the expiry of a hash's field. */
+  static final String FIELD_EXPIRES = "fieldExpires";
+
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+)?");
 
@@ -34,6 +37,9 @@ final class ElementLines {
     line.put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {
       line.put("expires", item.expiryMillis());
+    }
+    if (item.fieldExpiryMillis() != 0) {
+      line.put(FIELD_EXPIRES, item.fieldExpiryMillis());
     }
     if (item.type() == ObjectType.HASH || item.type() == ObjectType.LIST) {
       line.put("value", item.value());

@@ -59,6 +59,7 @@ final class ExportedLine {
                   "index",
                   "revision",
                   "expires",
+                  ElementLines.FIELD_EXPIRES,
                   "value",
                   "score",
                   ItemLines.DATABASE));
@@ -180,7 +181,15 @@ final class ExportedLine {
           case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
           case STREAM -> throw new MalformedJsonException("a stream has lines of its own kinds");
         };
-    return new ElementItem(type, key, 0, 0, expires, element, value);
+    return new ElementItem(type, key, 0, 0, expires, element, value, fieldExpiry(type));
+  }
+
+  private long fieldExpiry(ObjectType type) {
+    long millis = whole(ElementLines.FIELD_EXPIRES, 0, Long.MAX_VALUE).orElse(0L);
+    if (millis != 0 && type != ObjectType.HASH) {
+      throw new MalformedJsonException("only a hash has " + ElementLines.FIELD_EXPIRES);
+    }
+    return millis;
   }
 
   private ElementItem partOfStream() {

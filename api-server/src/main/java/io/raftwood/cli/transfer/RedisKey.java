@@ -53,8 +53,18 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
    * @param expiryMillis 0 = never
    * @param cursor where the next piece begins
    * @param values by element, as items have them; the value of a string is under the empty name
+   * @param fieldExpiries of those fields of a hash that have one
    */
-  record Piece(RedisKey key, long expiryMillis, String cursor, Map<Bytes, Bytes> values) {
+  record Piece(
+      RedisKey key,
+      long expiryMillis,
+      String cursor,
+      Map<Bytes, Bytes> values,
+      Map<Bytes, Long> fieldExpiries) {
+    Piece(RedisKey key, long expiryMillis, String cursor, Map<Bytes, Bytes> values) {
+      this(key, expiryMillis, cursor, values, Map.of());
+    }
+
     boolean isLast() {
       return cursor.equals(RedisReads.FIRST_CURSOR);
     }
@@ -77,7 +87,8 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
           (element, value) ->
               sink.element(
                   database,
-                  new ElementItem(key.type.get(), key.name, 0, 0, expiryMillis, element, value)));
+                  new ElementItem(key.type.get(), key.name, 0, 0, expiryMillis, element, value)
+                      .withFieldExpiry(fieldExpiries.getOrDefault(element, 0L))));
     }
   }
 }

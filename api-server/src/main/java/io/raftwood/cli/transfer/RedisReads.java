@@ -15,12 +15,13 @@ import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /**
  * Reads keys of a Redis, many in each pipeline. A key that is missing from a result was reported to
@@ -45,7 +46,7 @@ final class RedisReads {
   private final RedisSource source;
   private final RedisHeadroom headroom;
   private final RedisPosition position;
-  private final Predicate<ObjectType> wanted;
+  private final IntPredicate hasLevel;
   private final boolean saysMoments;
   private final boolean fieldsExpire;
   private boolean refusesMulti;
@@ -54,16 +55,13 @@ final class RedisReads {
   private Optional<RedisStreamReads> stream = Optional.empty();
 
   RedisReads(
-      RedisSource source,
-      RedisHeadroom headroom,
-      RedisPosition position,
-      Predicate<ObjectType> wanted) {
+      RedisSource source, RedisHeadroom headroom, RedisPosition position, IntPredicate hasLevel) {
     this.source = source;
     this.headroom = headroom;
     this.position = position;
-    this.wanted = wanted;
+    this.hasLevel = hasLevel;
     this.saysMoments = source.knows("PEXPIRETIME");
-    this.fieldsExpire = source.knows("HPTTL");
+    this.fieldsExpire = source.knows("HPEXPIRETIME");
   }
 
   /** Fetches the types and sizes of {@code names}. */
@@ -110,7 +108,7 @@ final class RedisReads {
       }
       String argument = source.text(reply);
       Optional<ObjectType> type = ObjectType.of(argument);
-      if (type.isPresent() && !wanted.test(type.get())) {
+      if (type.isPresent() && !hasLevel.test(type.get().level())) {
         position.leftOut(
             name, "a %s needs feature level %d".formatted(argument, type.get().level()));
       } else if (type.isPresent() || argument.equals("string")) {
@@ -163,7 +161,7 @@ final class RedisReads {
       refusesMulti = read.isEmpty();
       pieces.addAll(read.orElseGet(() -> betweenExpiries(run)));
     }
-    return withLastingFields(pieces);
+    return withFieldExpiries(pieces);
   }
 
   /** Empty if Redis rejects transactions, as it does even read-only ones when out of memory. */
@@ -252,7 +250,7 @@ final class RedisReads {
     }
     Optional<Piece> piece =
         piece(key, cursor, headroom.pipeline(List.of(expiry(key), reading(key, cursor))));
-    return withLastingFields(piece.stream().toList()).stream().findFirst();
+    return withFieldExpiries(piece.stream().toList()).stream().findFirst();
   }
 
   /** Ends the watch; returns whether the key is unchanged. */
@@ -364,18 +362,17 @@ final class RedisReads {
                         "has a score that is not a number: " + PrintableBytes.escaped(text))));
   }
 
-  /** Drops hashes with expiring fields, which would never expire in Raftwood. */
-  private List<Piece> withLastingFields(List<Piece> pieces) {
+  /** Adds the expiries of fields. A hash that has lost a field meanwhile is read again later. */
+  private List<Piece> withFieldExpiries(List<Piece> pieces) {
     Iterator<RedisReply> replies =
         headroom.pipeline(
             pieces.stream().filter(this::hasFieldsToAsk).map(RedisReads::expiryOfFields).toList());
-    List<Piece> lasting = new ArrayList<>();
+    List<Piece> complete = new ArrayList<>();
     for (Piece piece : pieces) {
-      if (!hasFieldsToAsk(piece) || allLast(piece.key().name(), replies.next())) {
-        lasting.add(piece);
-      }
+      (hasFieldsToAsk(piece) ? withExpiries(piece, replies.next()) : Optional.of(piece))
+          .ifPresent(complete::add);
     }
-    return lasting;
+    return complete;
   }
 
   private boolean hasFieldsToAsk(Piece piece) {
@@ -386,20 +383,34 @@ final class RedisReads {
 
   private static List<Bytes> expiryOfFields(Piece piece) {
     List<Bytes> arguments =
-        new ArrayList<>(call("HPTTL", piece.key().name(), "FIELDS", piece.values().size()));
+        new ArrayList<>(call("HPEXPIRETIME", piece.key().name(), "FIELDS", piece.values().size()));
     arguments.addAll(piece.values().keySet());
     return arguments;
   }
 
-  private boolean allLast(Bytes name, RedisReply reply) {
-    if (isRefused(name, reply)) {
-      return false;
+  private Optional<Piece> withExpiries(Piece piece, RedisReply reply) {
+    if (isRefused(piece.key().name(), reply)) {
+      return Optional.empty();
     }
-    List<Long> times = source.parts(reply).stream().map(source::number).toList();
-    if (times.stream().anyMatch(left -> left >= 0)) {
-      position.leftOut(name, "the hash has fields with their own expiry");
+    Iterator<RedisReply> times = source.parts(reply).iterator();
+    Map<Bytes, Long> expiries = new HashMap<>();
+    piece
+        .values()
+        .keySet()
+        .forEach(
+            field -> expiries.put(field, times.hasNext() ? source.number(times.next()) : ABSENT));
+    expiries.values().removeIf(time -> time == NO_EXPIRY);
+    if (expiries.containsValue(ABSENT)) {
+      return Optional.empty();
     }
-    return times.stream().allMatch(left -> left == NO_EXPIRY);
+    if (!expiries.isEmpty() && !hasLevel.test(KvLimits.FIELD_EXPIRY_LEVEL)) {
+      position.leftOut(
+          piece.key().name(),
+          "a hash with expiring fields needs feature level " + KvLimits.FIELD_EXPIRY_LEVEL);
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Piece(piece.key(), piece.expiryMillis(), piece.cursor(), piece.values(), expiries));
   }
 
   /** Whether {@code reply} is an error about this key alone. Other errors end the import. */

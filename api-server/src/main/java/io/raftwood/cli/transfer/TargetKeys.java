@@ -10,7 +10,6 @@ import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,9 +31,9 @@ final class TargetKeys {
     this.session = session;
   }
 
-  /** Whether the cluster's feature level has objects of {@code type}. */
-  boolean has(ObjectType type) {
-    return !type.isSequence() || level() >= type.level();
+  /** Whether the cluster has the feature level {@code needed}; that of objects is assumed. */
+  boolean has(int needed) {
+    return needed <= KvLimits.OBJECT_LEVEL || level() >= needed;
   }
 
   private int level() {

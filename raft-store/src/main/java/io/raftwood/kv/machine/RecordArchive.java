@@ -224,7 +224,7 @@ public final class RecordArchive implements Archive {
       return KvLimits.DATABASE_LEVEL;
     }
     return ElementItem.isOne(item)
-        ? ElementItem.decode(item).type().level()
+        ? ElementItem.decode(item).level()
         : RecordItem.decode(item).level();
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.Ttl;
 import io.raftwood.kv.object.ObjectPurge;
+import io.raftwood.kv.object.PurgeBudget;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.Databases;
@@ -34,8 +35,6 @@ import java.util.OptionalLong;
  * @param expired is run for each expired key or object that is purged
  */
 record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
-  /** A purge stops once the removed records reach this size. */
-  private static final long PURGED_BYTES_MAX = 8 << 20;
 
   /** Scatters revisions (Fibonacci hashing): a steady load adds the same number between purges. */
   private static final long TURN_FACTOR = 0x9e3779b97f4a7c15L;
@@ -173,34 +172,30 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
   }
 
   private KvResult.Purged purge(int limit) {
-    int removed = 0;
-    long bytesLeft =
-        context.level() < KvLimits.SHORT_PURGE_LEVEL ? Long.MAX_VALUE : PURGED_BYTES_MAX;
+    PurgeBudget budget = new PurgeBudget(limit, context.level());
     try (StorageCursor cursor = context.batch().scan(RowKeys.expiredAt(context.clockMillis()))) {
       while (cursor.next()) {
-        if (removed == limit || bytesLeft <= 0) {
-          return new KvResult.Purged(removed, true);
+        if (!budget.isLeft() || !removeExpired(cursor.key(), budget)) {
+          return new KvResult.Purged(limit - budget.rowsLeft(), true);
         }
-        bytesLeft -= removeExpired(cursor.key());
-        removed++;
       }
     }
+    int removed = limit - budget.rowsLeft();
     KvResult.Purged elements = ObjectPurge.run(context.batch(), limit - removed);
     return new KvResult.Purged(removed + elements.removed(), elements.more());
   }
 
-  /** Removes a record or an object; returns the size of a record's name and value. */
-  private long removeExpired(Bytes expiryKey) {
+  /** Removes a record, an object or fields; returns false if expired fields may be left. */
+  private boolean removeExpired(Bytes expiryKey, PurgeBudget budget) {
     Bytes rowKey = RowKeys.expiringRow(expiryKey);
     if (ForeignRows.isForeign(context.ownership(), rowKey)) {
       // The owning group reports the expiry, and trimming deletes the other rows here.
       context.batch().delete(expiryKey);
-      return rowKey.length();
+      budget.take(rowKey.length());
+      return true;
     }
     if (ObjectKeys.isHead(rowKey)) {
-      new StoredObject(context, ObjectKeys.name(rowKey)).dropForGood();
-      expired.run();
-      return 0;
+      return purgeObject(new StoredObject(context, ObjectKeys.name(rowKey)), budget);
     }
     RecordId id = RowKeys.recordId(rowKey);
     StoredRecord record = new StoredRecord(context, id);
@@ -208,7 +203,25 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     if (id.kind() == RecordKind.KEY) {
       expired.run();
     }
-    return id.name().length() + record.row().map(RecordRow::valueLength).orElse(0).longValue();
+    budget.take(
+        id.name().length() + record.row().map(RecordRow::valueLength).orElse(0).longValue());
+    return true;
+  }
+
+  private boolean purgeObject(StoredObject object, PurgeBudget budget) {
+    if (object.found().isEmpty()) {
+      object.dropForGood();
+      expired.run();
+      budget.take(0);
+      return true;
+    }
+    int before = budget.rowsLeft();
+    object.purgeFields(budget);
+    if (budget.rowsLeft() == before) {
+      // The field that was due has been renewed or removed. The visit still counts.
+      budget.take(0);
+    }
+    return budget.isLeft();
   }
 
   @Override

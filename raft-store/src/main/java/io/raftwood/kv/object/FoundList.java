@@ -22,7 +22,7 @@ public record FoundList(FoundObject object) {
 
   /** The element at {@code index}, which must exist. */
   public Bytes get(long index) {
-    return FoundObject.value(object.view().get(key(index)).orElseThrow(this::gap));
+    return FieldRow.value(object.view().get(key(index)).orElseThrow(this::gap));
   }
 
   /** The {@code count} elements that follow the first {@code skipped}, seen {@code from} an end. */
@@ -70,7 +70,7 @@ public record FoundList(FoundObject object) {
       if (!rows.get().next()) {
         throw gap();
       }
-      return FoundObject.value(rows.get().value());
+      return FieldRow.value(rows.get().value());
     }
 
     private StorageCursor rest() {

@@ -4,22 +4,44 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
-/** A read-only view of an existing object and its elements. */
+/** A read-only view of an existing object and its elements, without expired fields. */
 public final class FoundObject {
   /** Up to this many elements are read with a bounded scan. */
   private static final int SHORT_WALK = 1000;
 
+  /** Above all revisions, and low enough for the numbers of JSON. */
+  private static final long DERIVED_REVISIONS = 1L << 52;
+
+  private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+
   private final StorageView view;
   private final ObjectRow row;
+  private final HashDetail hash;
+  private final QueryClock clock;
 
-  FoundObject(StorageView view, ObjectRow row) {
+  /** See {@link #expiredFields()}; negative until it is needed. */
+  private long expiredFields = -1;
+
+  /** The value of a field, and its own expiry; 0 = none. */
+  public record Field(Bytes value, long expiryMillis) {}
+
+  /** The object as it is at {@code clockMillis}; at 0 no field has expired. */
+  FoundObject(StorageView view, ObjectRow row, long clockMillis) {
+    this(view, row, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY));
+  }
+
+  private FoundObject(StorageView view, ObjectRow row, QueryClock clock) {
     this.view = view;
     this.row = row;
+    this.hash = HashDetail.of(row);
+    this.clock = clock;
   }
 
   /** The object called {@code name}, unless it is absent or has expired. */
@@ -28,8 +50,8 @@ public final class FoundObject {
       return Optional.empty();
     }
     return ObjectRow.find(context.view(), name)
-        .filter(row -> context.clock().isLive(row.expiryMillis()))
-        .map(row -> new FoundObject(context.view(), row));
+        .filter(row -> context.clock().isLive(row.endMillis()))
+        .map(row -> new FoundObject(context.view(), row, context.clock()));
   }
 
   public ObjectType type() {
@@ -38,7 +60,27 @@ public final class FoundObject {
 
   /** The number of elements: at least 1, except in a stream. */
   public long size() {
-    return row.size();
+    return row.size() - expiredFields();
+  }
+
+  /** How many fields have expired and await the purge. */
+  private long expiredFields() {
+    if (expiredFields < 0) {
+      expiredFields = clock.isLive(hash.earliest()) ? 0 : countExpired();
+    }
+    return expiredFields;
+  }
+
+  private long countExpired() {
+    FieldExpiries expiries = new FieldExpiries(row, hash, BranchBuffer.writeThrough());
+    // The count is outdated if the next field has expired by the leader's clock.
+    clock.isLive(expiries.firstAfter(view, clock.appliedMillis()));
+    return expiries.countExpired(view, clock.appliedMillis());
+  }
+
+  /** Whether it is a small hash, which {@link #all} lists in the order of insertion. */
+  public boolean isOrdered() {
+    return hash.isOrdered();
   }
 
   /** The replicated time from which on it counts as absent; 0 = never. */
@@ -46,9 +88,13 @@ public final class FoundObject {
     return row.expiryMillis();
   }
 
-  /** The group's revision at the last write of it or one of its elements. */
+  /**
+   * The group's revision at the last write of it or one of its elements. {@code WATCH} must notice
+   * a field's expiry before the purge writes, so until then it is a number derived from both.
+   */
   public long modRevision() {
-    return row.modRevision();
+    long derived = (row.modRevision() + expiredFields() * GOLDEN_RATIO) & (DERIVED_REVISIONS - 1);
+    return expiredFields() == 0 ? row.modRevision() : DERIVED_REVISIONS + derived;
   }
 
   ObjectRow row() {
@@ -77,16 +123,28 @@ public final class FoundObject {
 
   /** The value of {@code element}, empty in sets; absent if the object lacks the element. */
   public Optional<Bytes> get(Bytes element) {
-    return view.get(ObjectKeys.element(row.number(), element)).map(FoundObject::value);
+    return liveRow(element).map(FieldRow::value);
+  }
+
+  /** Like {@link #get}, with the expiry. */
+  public Optional<Field> field(Bytes name) {
+    return liveRow(name).map(live -> new Field(FieldRow.value(live), FieldRow.expiryMillis(live)));
   }
 
   public boolean has(Bytes element) {
-    return view.get(ObjectKeys.element(row.number(), element)).isPresent();
+    return liveRow(element).isPresent();
+  }
+
+  private Optional<Bytes> liveRow(Bytes element) {
+    Optional<Bytes> stored = view.get(ObjectKeys.element(row.number(), element));
+    return hash.expiring() == 0
+        ? stored
+        : stored.filter(field -> clock.isLive(FieldRow.expiryMillis(field)));
   }
 
   /** The elements from {@code place} on, 0..2^48. */
   public Elements from(long place) {
-    return new Elements(view.scan(range(place)), type().isSequence());
+    return elements(view.scan(range(place)));
   }
 
   /**
@@ -94,7 +152,14 @@ public final class FoundObject {
    * follows may be missing.
    */
   public Elements first(long place, int least) {
-    return new Elements(view.first(range(place), false, least), type().isSequence());
+    return hash.isDue(clock.appliedMillis())
+        ? from(place)
+        : elements(view.first(range(place), false, least));
+  }
+
+  private Elements elements(StorageCursor rows) {
+    return new Elements(
+        rows, type().isSequence(), hash.expiring() == 0 ? Optional.empty() : Optional.of(clock));
   }
 
   /** Lists and streams have only the place 0. */
@@ -104,11 +169,14 @@ public final class FoundObject {
 
   /** All elements. */
   public Elements all() {
+    if (isOrdered()) {
+      return elements(inOrder());
+    }
     return row.size() <= SHORT_WALK ? first(0, (int) row.size()) : from(0);
   }
 
-  /** The value in an element's row, after the format byte. */
-  static Bytes value(Bytes stored) {
-    return stored.isEmpty() ? Bytes.EMPTY : stored.slice(1);
+  /** The rows of a hash that {@link #isOrdered}. */
+  StorageCursor inOrder() {
+    return new InsertionOrder(view.first(range(0), false, (int) row.size()), (int) row.size());
   }
 }

@@ -51,7 +51,7 @@ public final class NamesBySlot implements AutoCloseable {
         (key, value) -> {
           ObjectRow row = ObjectRow.decode(value);
           return type.orElse(row.type()) != row.type()
-              || !context.clock().isLive(row.expiryMillis())
+              || !context.clock().isLive(row.endMillis())
               || taker.test(ObjectKeys.name(key));
         });
   }

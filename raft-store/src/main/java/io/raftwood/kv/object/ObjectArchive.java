@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * The part of {@link io.raftwood.kv.machine.RecordArchive} that is about objects. A cursor has the
- * name of an object and of its last element that was taken: numbers differ from group to group.
+ * name of an object and of its last element that was taken: numbers differ from group to group. In
+ * an ordered hash it has an empty name, then the name of the hash and the serial of its last field.
  * Pure functions.
  */
 public final class ObjectArchive {
@@ -37,13 +38,13 @@ public final class ObjectArchive {
     return new ByteReader(place.slice(SLOT_AT)).u16();
   }
 
-  private static Bytes place(int slot, Bytes object, Bytes element) {
-    return new ByteWriter(8 + object.length() + element.length())
-        .u8(Keyspace.OBJECT.tag())
-        .u16(slot)
-        .sized(object)
-        .raw(element)
-        .toBytes();
+  private static Bytes place(int slot, FoundObject found, Bytes object, Bytes element) {
+    ByteWriter place =
+        new ByteWriter(8 + object.length() + element.length()).u8(Keyspace.OBJECT.tag()).u16(slot);
+    if (found.isOrdered()) {
+      place.sized(Bytes.EMPTY);
+    }
+    return place.sized(object).raw(element).toBytes();
   }
 
   /** Adds a slot's objects to the page; returns the cursor if the page ends first. */
@@ -54,11 +55,13 @@ public final class ObjectArchive {
       return takeObjects(view, slot, heads, page, foreign);
     }
     ByteReader place = new ByteReader(after.slice(SLOT_AT + Short.BYTES));
-    Bytes object = place.sized();
+    Bytes first = place.sized();
+    boolean ordered = first.isEmpty();
+    Bytes object = ordered ? place.sized() : first;
     Optional<Bytes> end =
         foreign.hasObject(object)
             ? Optional.empty()
-            : takeRest(view, slot, object, place.rest(), page);
+            : takeRest(view, slot, object, ordered, place.rest(), page);
     Bytes next = ObjectKeys.head(object).concat(Bytes.of(0));
     return end.isPresent()
         ? end
@@ -67,10 +70,15 @@ public final class ObjectArchive {
 
   /** Adds the elements after {@code last} of an object, which may be gone. */
   private static Optional<Bytes> takeRest(
-      StorageView view, int slot, Bytes object, Bytes last, PageBuilder page) {
-    return ObjectRow.find(view, object)
-        .flatMap(row -> takeObject(new FoundObject(view, row), object, Optional.of(last), page))
-        .map(element -> place(slot, object, element));
+      StorageView view, int slot, Bytes object, boolean ordered, Bytes last, PageBuilder page) {
+    Optional<ObjectRow> row = ObjectRow.find(view, object);
+    if (row.isEmpty()) {
+      return Optional.empty();
+    }
+    FoundObject found = new FoundObject(view, row.get(), 0);
+    // An export resumes in a later view. If the order is another by then, the object begins again.
+    Optional<Bytes> after = found.isOrdered() == ordered ? Optional.of(last) : Optional.empty();
+    return takeObject(found, object, after, page).map(end -> place(slot, found, object, end));
   }
 
   private static Optional<Bytes> takeObjects(
@@ -80,12 +88,11 @@ public final class ObjectArchive {
         if (foreign.skips(cursor)) {
           continue;
         }
-        ObjectRow row = ObjectRow.decode(cursor.value());
+        FoundObject found = new FoundObject(view, ObjectRow.decode(cursor.value()), 0);
         Bytes object = ObjectKeys.name(cursor.key());
-        Optional<Bytes> end =
-            takeObject(new FoundObject(view, row), object, Optional.empty(), page);
+        Optional<Bytes> end = takeObject(found, object, Optional.empty(), page);
         if (end.isPresent()) {
-          return Optional.of(place(slot, object, end.get()));
+          return Optional.of(place(slot, found, object, end.get()));
         }
       }
     }
@@ -98,8 +105,43 @@ public final class ObjectArchive {
     return switch (found.type()) {
       case LIST -> ListArchive.take(new FoundList(found), object, last, page);
       case STREAM -> StreamArchive.take(found, object, last, page);
-      default -> takeElements(found, object, last, page);
+      default ->
+          found.isOrdered()
+              ? takeInOrder(found, object, last, page)
+              : takeElements(found, object, last, page);
     };
+  }
+
+  /** Items carry no serial: a restore inserts them in the order in which they come. */
+  private static Optional<Bytes> takeInOrder(
+      FoundObject hash, Bytes object, Optional<Bytes> last, PageBuilder page) {
+    long taken = last.map(serial -> new ByteReader(serial).u64()).orElse(0L);
+    try (StorageCursor fields = hash.inOrder()) {
+      while (fields.next()) {
+        long serial = FieldRow.serial(fields.value());
+        if (serial > taken) {
+          page.add(item(hash.row(), object, fields));
+        }
+        if (page.isFull()) {
+          return Optional.of(new ByteWriter(Long.BYTES).u64(serial).toBytes());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Bytes item(ObjectRow head, Bytes object, StorageCursor rows) {
+    Bytes row = rows.value();
+    return new ElementItem(
+            head.type(),
+            object,
+            head.created(),
+            head.modRevision(),
+            head.expiryMillis(),
+            ObjectKeys.elementOf(rows.key()),
+            FieldRow.value(row),
+            FieldRow.expiryMillis(row))
+        .encode();
   }
 
   private static Optional<Bytes> takeElements(
@@ -111,19 +153,9 @@ public final class ObjectArchive {
             .orElse(all.from());
     try (StorageCursor cursor = found.view().scan(new KeyRange(from, all.to()))) {
       while (cursor.next()) {
-        Bytes element = ObjectKeys.elementOf(cursor.key());
-        page.add(
-            new ElementItem(
-                    row.type(),
-                    object,
-                    row.created(),
-                    row.modRevision(),
-                    row.expiryMillis(),
-                    element,
-                    FoundObject.value(cursor.value()))
-                .encode());
+        page.add(item(row, object, cursor));
         if (page.isFull()) {
-          return Optional.of(element);
+          return Optional.of(ObjectKeys.elementOf(cursor.key()));
         }
       }
     }
@@ -135,7 +167,7 @@ public final class ObjectArchive {
    * there.
    */
   public static Landing put(ApplyContext context, RestoreRule rule, ElementItem item) {
-    if (item.expiryMillis() != 0 && item.expiryMillis() <= context.clockMillis()) {
+    if (item.isExpiredAt(context.clockMillis())) {
       return Landing.EXPIRED;
     }
     StoredObject object = new StoredObject(context, item.object());
@@ -185,7 +217,7 @@ public final class ObjectArchive {
     if (rule != RestoreRule.OVERWRITE && object.found().orElseThrow().has(item.element())) {
       return Landing.KEPT;
     }
-    object.put(item.element(), item.value());
+    object.put(item.element(), item.value(), item.fieldExpiryMillis());
     return Landing.WRITTEN;
   }
 }

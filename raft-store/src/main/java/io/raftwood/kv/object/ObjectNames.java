@@ -59,7 +59,7 @@ public final class ObjectNames {
         ObjectRow row = ObjectRow.decode(heads.value());
         if (!context.ownership().isForeign(last)
             && type.orElse(row.type()) == row.type()
-            && context.clock().isLive(row.expiryMillis())) {
+            && context.clock().isLive(row.endMillis())) {
           names.add(last);
         }
       }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param created the group's revision at the command that made it, where it was first made
  * @param modRevision the group's revision at the last write of the object or an element
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
- * @param size how many elements it has, from 1; a stream may have none
+ * @param size how many elements it has, expired fields included, from 1; a stream may have none
  * @param tombstones from format 2
  * @param detail type-specific data, in format 3
  */
@@ -88,7 +88,24 @@ public record ObjectRow(
 
   /** Whether the object is unexpired at {@code clockMillis}. */
   boolean liveAt(long clockMillis) {
-    return expiryMillis == 0 || clockMillis < expiryMillis;
+    long end = endMillis();
+    return end == 0 || clockMillis < end;
+  }
+
+  /** When it expires, or loses its last field to an expiry; 0 = never. */
+  long endMillis() {
+    HashDetail hash = HashDetail.of(this);
+    return hash.expiring() == size ? expiryOr(hash.latest()) : expiryMillis;
+  }
+
+  /** When the purge has to visit it; 0 = never. */
+  long dueMillis() {
+    return expiryOr(HashDetail.of(this).earliest());
+  }
+
+  /** The sooner one of two times, where 0 is never. */
+  private long expiryOr(long other) {
+    return expiryMillis == 0 || other != 0 && other < expiryMillis ? other : expiryMillis;
   }
 
   ObjectRow plus(long elements) {
@@ -109,8 +126,10 @@ public record ObjectRow(
   }
 
   ObjectRow renumbered(long next) {
+    // The bands of a sorted set describe its tombstones.
+    Bytes kept = type == ObjectType.HASH ? detail : Bytes.EMPTY;
     return new ObjectRow(
-        type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, Bytes.EMPTY);
+        type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, kept);
   }
 
   ObjectRow withDetail(Bytes next) {

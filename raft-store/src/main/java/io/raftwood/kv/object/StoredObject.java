@@ -40,6 +40,7 @@ public final class StoredObject {
   private final Bytes name;
   private final Bytes head;
   private final BranchBuffer branches;
+  private final StoredHash hash;
 
   /** The head as it stands in the batch, expired or not. */
   private Optional<ObjectRow> stored;
@@ -61,6 +62,7 @@ public final class StoredObject {
         context.level() < WorkAccount.LEVEL
             ? BranchBuffer.writeThrough()
             : BranchBuffer.writeBack();
+    this.hash = new StoredHash(context, this, branches);
     this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
   }
@@ -91,7 +93,7 @@ public final class StoredObject {
 
   /** The object's current state; empty if absent or expired. */
   public Optional<FoundObject> found() {
-    return present.map(row -> new FoundObject(batch, row));
+    return present.map(row -> new FoundObject(batch, row, context.clockMillis()));
   }
 
   StorageBatch batch() {
@@ -101,6 +103,12 @@ public final class StoredObject {
   /** {@link #found} as a row. */
   Optional<ObjectRow> row() {
     return present;
+  }
+
+  /** Replaces the head after a change that has left {@code removed} tombstones. */
+  void change(ObjectRow next, int removed) {
+    present = Optional.of(next);
+    removals += removed;
   }
 
   /** Makes it an empty object that never expires, in the place of whatever has its name. */
@@ -123,9 +131,10 @@ public final class StoredObject {
 
   void begin(ObjectType type, long created) {
     removeRowsOfName();
+    Bytes detail = HashDetail.initial(type, context.level());
     present =
         Optional.of(
-            new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, Bytes.EMPTY));
+            new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, detail));
   }
 
   /** A number that no object of the group has had. */
@@ -165,14 +174,20 @@ public final class StoredObject {
    * @return whether the element is new
    */
   public boolean put(Bytes element, Bytes value) {
+    return put(element, value, 0);
+  }
+
+  /**
+   * Like {@link #put(Bytes, Bytes)}; a hash's field gets an expiry in the future, or 0 for none.
+   */
+  public boolean put(Bytes element, Bytes value, long expiryMillis) {
     ObjectRow row = present.orElseThrow();
+    if (row.type() == ObjectType.HASH) {
+      return hash.put(element, value, expiryMillis);
+    }
     Bytes key = ObjectKeys.element(row.number(), element);
     Optional<Bytes> old = batch.get(key);
-    batch.put(
-        key,
-        row.type() == ObjectType.SET
-            ? Bytes.EMPTY
-            : new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
+    batch.put(key, row.type() == ObjectType.SET ? Bytes.EMPTY : FieldRow.encode(0, 0, value));
     if (row.type() == ObjectType.SORTED_SET) {
       row = ScoreBands.added(row, value.concat(element));
       removals += old.isPresent() ? 1 : 0;
@@ -184,6 +199,9 @@ public final class StoredObject {
   /** Removes an element of the object, which exists; returns whether there was one. */
   public boolean remove(Bytes element) {
     ObjectRow row = present.orElseThrow();
+    if (row.type() == ObjectType.HASH) {
+      return hash.remove(element);
+    }
     Bytes key = ObjectKeys.element(row.number(), element);
     Optional<Bytes> old = batch.get(key);
     if (old.isPresent()) {
@@ -194,13 +212,21 @@ public final class StoredObject {
     return old.isPresent();
   }
 
+  /** Removes expired fields of the object, which exists, while {@code budget} lasts, and saves. */
+  public void purgeFields(PurgeBudget budget) {
+    ObjectRow row = present.orElseThrow();
+    if (HashDetail.of(row).isDue(context.clockMillis())) {
+      save(hash.purge(budget) ? context.revision() : row.modRevision());
+    }
+  }
+
   /** Keeps the members of a sorted set in the order of their scores; the head after that. */
   private ObjectRow order(
       ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
     if (row.type() != ObjectType.SORTED_SET) {
       return row;
     }
-    Optional<Bytes> before = old.map(FoundObject::value);
+    Optional<Bytes> before = old.map(FieldRow::value);
     new ScoreRows(row, branches).move(batch, element, before, value);
     return before.map(score -> ScoreBands.removed(row, score.concat(element))).orElse(row);
   }
@@ -242,6 +268,10 @@ public final class StoredObject {
 
   void save(long modRevision) {
     branches.flush(batch);
+    if (present.isPresent() && hash.settle()) {
+      removeElements(present.get());
+      present = Optional.empty();
+    }
     if (present.filter(row -> row.size() > 0 || row.type() == ObjectType.STREAM).isEmpty()) {
       forget();
       return;
@@ -254,8 +284,10 @@ public final class StoredObject {
     long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
     Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
     forgetExpiry();
-    if (next.expiryMillis() != 0) {
-      batch.put(RowKeys.expiry(next.expiryMillis(), head), Bytes.EMPTY);
+    if (next.dueMillis() != 0) {
+      batch.put(
+          RowKeys.expiry(next.dueMillis(), head),
+          next.expiryMillis() == 0 ? ObjectKeys.ONLY_FIELDS_EXPIRE : Bytes.EMPTY);
     }
     batch.put(head, next.encode());
     stored = Optional.of(next);
@@ -292,16 +324,26 @@ public final class StoredObject {
       batch.delete(head);
       if (!stored.get().liveAt(context.clockMillis())) {
         PoppedKeys.forget(context, name);
-        context.changes().event(EventName.EXPIRED, stored.get().type().number(), name);
+        reportEnd(stored.get());
       }
     }
     stored = Optional.empty();
     present = Optional.empty();
   }
 
+  private void reportEnd(ObjectRow row) {
+    boolean byFields = row.endMillis() != row.expiryMillis();
+    if (byFields) {
+      context.changes().event(EventName.HEXPIRED, row.type().number(), name);
+    }
+    context
+        .changes()
+        .event(byFields ? EventName.DEL : EventName.EXPIRED, row.type().number(), name);
+  }
+
   private void forgetExpiry() {
-    if (stored.isPresent() && stored.get().expiryMillis() != 0) {
-      batch.delete(RowKeys.expiry(stored.get().expiryMillis(), head));
+    if (stored.isPresent() && stored.get().dueMillis() != 0) {
+      batch.delete(RowKeys.expiry(stored.get().dueMillis(), head));
     }
   }
 

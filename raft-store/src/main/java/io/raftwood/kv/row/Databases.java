@@ -84,7 +84,9 @@ public final class Databases {
           return OptionalLong.empty();
         }
         Bytes row = RowKeys.expiringRow(index.key());
-        boolean named = row.at(0) == Keyspace.KV.tag() || ObjectKeys.isHead(row);
+        boolean named =
+            row.at(0) == Keyspace.KV.tag()
+                || ObjectKeys.isHead(row) && !index.value().equals(ObjectKeys.ONLY_FIELDS_EXPIRE);
         count += named && !ForeignRows.isForeign(ownership, row) ? 1 : 0;
       }
     }

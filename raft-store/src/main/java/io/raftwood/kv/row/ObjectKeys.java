@@ -24,6 +24,9 @@ public final class ObjectKeys {
   /** The kind of the rows that hold the elements. */
   public static final int ELEMENTS = 0;
 
+  /** The value in the expiry index for a hash that has no expiry of its own. */
+  public static final Bytes ONLY_FIELDS_EXPIRE = Bytes.of(1);
+
   private static final int HEAD = 1;
   private static final int DROPPED = 2;
 

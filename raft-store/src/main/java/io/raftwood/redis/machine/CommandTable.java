@@ -16,6 +16,7 @@ import io.raftwood.redis.machine.blocking.WaitQueries;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.geo.GeoCommands;
+import io.raftwood.redis.machine.hash.FieldExpiryCommands;
 import io.raftwood.redis.machine.key.DatabaseCommands;
 import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
@@ -57,6 +58,7 @@ public final class CommandTable {
   private static final Map<String, CommandSpec> BY_NAME =
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandTable::ofRecord).toList(),
+              FieldExpiryCommands.ALL,
               QueueCommands.ALL,
               ListReads.ALL,
               ListEdits.ALL,

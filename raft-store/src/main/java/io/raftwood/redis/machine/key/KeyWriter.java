@@ -1,5 +1,7 @@
 package io.raftwood.redis.machine.key;
 
+import static io.raftwood.redis.Expiry.OVER;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.StrictNumbers;
@@ -27,9 +29,6 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
   private static final Bytes ZERO = Bytes.utf8("0");
-
-  /** Marks an expiry that has already passed; sorts before all others. */
-  private static final long OVER = -1;
 
   /** The key for a command about its value; refuses an object. */
   private StoredKey key(Bytes name) {
@@ -209,7 +208,7 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
   public RedisReply expire(RedisWrite.Expire command) {
     StoredName name = name(command.key());
     long expiry = expiryMillis(command.expiry(), name.expiryMillis());
-    if (!name.exists() || !isFor(command.when(), name.expiryMillis(), expiry)) {
+    if (!name.exists() || !command.when().allows(name.expiryMillis(), expiry)) {
       return NO;
     }
     if (expiry == OVER) {
@@ -218,18 +217,6 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
       name.expireAt(expiry);
     }
     return YES;
-  }
-
-  private static boolean isFor(RedisWrite.ExpireWhen when, long present, long next) {
-    boolean expires = present != 0;
-    return switch (when) {
-      case ALWAYS -> true;
-      case NONE -> !expires;
-      case SOME -> expires;
-      case LATER -> expires && next > present;
-      case SOONER -> !expires || next < present;
-      case SOME_SOONER -> expires && next < present;
-    };
   }
 
   @Override
@@ -279,15 +266,8 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
     throw new IllegalArgumentException("no handler for " + command);
   }
 
-  /** The new expiry, given the {@code present} one: 0 = never, {@link #OVER} = already passed. */
   private long expiryMillis(Expiry expiry, long present) {
-    long clock = context.clockMillis();
-    return switch (expiry.rule()) {
-      case NEVER -> 0;
-      case KEPT -> present;
-      case AFTER -> expiry.millis() > 0 ? clock + expiry.millis() : OVER;
-      case AT -> expiry.millis() > clock ? expiry.millis() : OVER;
-    };
+    return expiry.resolve(context.clockMillis(), present);
   }
 
   private static RedisReply value(StoredKey key) {

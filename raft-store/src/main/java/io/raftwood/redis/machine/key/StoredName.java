@@ -13,7 +13,6 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.command.WorkLimit;
-import io.raftwood.redis.machine.set.RandomElements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +143,8 @@ final class StoredName {
 
   /** All elements are written again, so there is a bound. */
   private void copy(FoundObject from, ApplyContext into, Bytes to) {
-    List<RandomElements.Element> copied = new ArrayList<>();
+    record Element(Bytes name, Bytes value, long expiryMillis) {}
+    List<Element> copied = new ArrayList<>();
     WorkLimit workLimit = WorkLimit.of(context);
     try (Elements elements = from.all()) {
       while (elements.next()) {
@@ -153,13 +153,13 @@ final class StoredName {
         }
         workLimit.take(elements.name());
         workLimit.take(elements.value());
-        copied.add(new RandomElements.Element(elements.name(), elements.value()));
+        copied.add(new Element(elements.name(), elements.value(), elements.expiryMillis()));
       }
     }
     StoredObject target = new StoredObject(into, to);
     target.replace(from.type());
     target.expireAt(from.expiryMillis());
-    copied.forEach(element -> target.put(element.name(), element.value()));
+    copied.forEach(element -> target.put(element.name(), element.value(), element.expiryMillis()));
     target.save();
   }
 }

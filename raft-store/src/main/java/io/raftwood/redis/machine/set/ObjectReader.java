@@ -93,8 +93,12 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
       return new RedisReply.Shaped(Shape.MAP, parts);
     }
     return query.type() == ObjectType.SET
-        ? new RedisReply.Shaped(Shape.SET, parts)
+        ? new RedisReply.Shaped(Shape.SET, sorted(parts))
         : new RedisReply.Array(parts);
+  }
+
+  private List<RedisReply> sorted(List<RedisReply> members) {
+    return IntegerSets.sorted(names.context().level(), members);
   }
 
   @Override
@@ -116,6 +120,9 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
         if (query.withValues()) {
           parts.add(value(query.type(), element.value()));
         }
+      }
+      if (query.type() == ObjectType.SET && count >= object.get().size()) {
+        return new RedisReply.Array(sorted(parts));
       }
     }
     return query.withValues()
@@ -140,9 +147,33 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
   @Override
   public RedisReply scanElements(ObjectRead.ScanElements query) {
     Optional<FoundObject> object = names.object(query.key(), query.type());
-    return object.isPresent()
-        ? scan(object.get(), query)
-        : new RedisReply.Array(List.of(END, new RedisReply.Array(List.of())));
+    if (object.isEmpty()) {
+      return scanReply(END, List.of());
+    }
+    // A set may have shrunk during its scan, which then goes on by places.
+    boolean small =
+        object.get().isOrdered()
+            || query.place() == 0 && IntegerSets.isOne(names.context().level(), object.get());
+    return small ? scanWhole(object.get(), query) : scan(object.get(), query);
+  }
+
+  private static RedisReply scanReply(RedisReply cursor, List<RedisReply> parts) {
+    return new RedisReply.Array(List.of(cursor, new RedisReply.Array(parts)));
+  }
+
+  /** As in Redis, an object that has an order comes in one step, whatever the count. */
+  private RedisReply scanWhole(FoundObject object, ObjectRead.ScanElements query) {
+    GlobPattern pattern = new GlobPattern(query.pattern());
+    List<RedisReply> parts = new ArrayList<>();
+    try (Elements elements = object.all()) {
+      while (elements.next()) {
+        workLimit.look();
+        if (workLimit.matches(pattern, elements.name())) {
+          addScanned(parts, query.type(), elements.name(), elements.value());
+        }
+      }
+    }
+    return scanReply(END, query.type() == ObjectType.SET ? sorted(parts) : parts);
   }
 
   private RedisReply scan(FoundObject object, ObjectRead.ScanElements query) {
@@ -154,7 +185,7 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
       long last = query.place();
       long bytes = 0;
       long read = 0;
-      for (long looked = 0; elements.next(); looked++) {
+      for (long looked = 0; elements.nextStored(); looked++) {
         Bytes name = elements.name();
         Bytes value = elements.value();
         long length = name.length() + (long) value.length();
@@ -167,16 +198,20 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
         last = elements.place();
         read += length;
         workLimit.look();
-        if (workLimit.matches(pattern, name)) {
+        if (elements.isLive() && workLimit.matches(pattern, name)) {
           bytes += length;
-          parts.add(workLimit.reply(name));
-          if (query.type() != ObjectType.SET) {
-            parts.add(scanned(query.type(), value));
-          }
+          addScanned(parts, query.type(), name, value);
         }
       }
     }
-    return new RedisReply.Array(List.of(next, new RedisReply.Array(parts)));
+    return scanReply(next, parts);
+  }
+
+  private void addScanned(List<RedisReply> parts, ObjectType type, Bytes name, Bytes value) {
+    parts.add(workLimit.reply(name));
+    if (type != ObjectType.SET) {
+      parts.add(scanned(type, value));
+    }
   }
 
   @Override
@@ -184,7 +219,7 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
     List<RedisReply> members = new ArrayList<>();
     new SetAlgebra(names, query.keys(), workLimit)
         .forEach(query.operation(), member -> members.add(workLimit.reply(member)));
-    return new RedisReply.Shaped(Shape.SET, members);
+    return new RedisReply.Shaped(Shape.SET, sorted(members));
   }
 
   @Override

@@ -28,7 +28,7 @@ import java.util.OptionalLong;
 public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply> {
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
-  private static final Bytes ZERO = Bytes.utf8("0");
+  private static final FoundObject.Field ZERO = new FoundObject.Field(Bytes.utf8("0"), 0);
 
   @Override
   public RedisReply setFields(ObjectWrite.SetFields command) {
@@ -55,7 +55,8 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
   @Override
   public RedisReply incrementField(ObjectWrite.IncrementField command) {
     StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    OptionalLong number = RedisNumbers.whole(number(hash, command.field()));
+    FoundObject.Field old = counter(hash, command.field());
+    OptionalLong number = RedisNumbers.whole(old.value());
     if (number.isEmpty()) {
       return RedisReply.Error.of("hash value is not an integer");
     }
@@ -63,14 +64,15 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
     if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
       return RedisErrors.OVERFLOW;
     }
-    putField(hash, command.field(), DecimalText.format(sum), EventName.HINCRBY);
+    putField(hash, command.field(), DecimalText.format(sum), old.expiryMillis(), EventName.HINCRBY);
     return new RedisReply.Number(sum);
   }
 
   @Override
   public RedisReply incrementFieldDecimal(ObjectWrite.IncrementFieldDecimal command) {
     StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    Optional<BigDecimal> number = StrictNumbers.decimal(number(hash, command.field()));
+    FoundObject.Field old = counter(hash, command.field());
+    Optional<BigDecimal> number = StrictNumbers.decimal(old.value());
     if (number.isEmpty()) {
       return RedisReply.Error.of("hash value is not a float");
     }
@@ -79,20 +81,21 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
       return RedisErrors.INFINITE;
     }
     Bytes text = StrictNumbers.format(sum);
-    putField(hash, command.field(), text, EventName.HINCRBYFLOAT);
+    putField(hash, command.field(), text, old.expiryMillis(), EventName.HINCRBYFLOAT);
     return new RedisReply.Bulk(text);
   }
 
-  /** The text to parse as a number; an absent field counts as 0. */
-  private static Bytes number(StoredObject hash, Bytes field) {
-    return hash.found().flatMap(found -> found.get(field)).orElse(ZERO);
+  /** The field to increment; an absent one counts as 0. */
+  private static FoundObject.Field counter(StoredObject hash, Bytes field) {
+    return hash.found().flatMap(found -> found.field(field)).orElse(ZERO);
   }
 
-  private static void putField(StoredObject hash, Bytes field, Bytes value, EventName event) {
+  private static void putField(
+      StoredObject hash, Bytes field, Bytes value, long expiryMillis, EventName event) {
     if (hash.found().isEmpty()) {
       hash.begin(ObjectType.HASH);
     }
-    hash.put(field, value);
+    hash.put(field, value, expiryMillis);
     hash.save(event);
   }
 
@@ -156,7 +159,9 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
     if (one) {
       return replies.isEmpty() ? RedisReply.NIL : replies.get(0);
     }
-    return new RedisReply.Shaped(Shape.SET, replies);
+    return new RedisReply.Shaped(
+        Shape.SET,
+        set.found().isEmpty() ? IntegerSets.sorted(names.context().level(), replies) : replies);
   }
 
   @Override

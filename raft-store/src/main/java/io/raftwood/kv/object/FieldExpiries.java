@@ -1,0 +1,72 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * The expiring fields of a hash in the order of their expiries. It is the score index of a sorted
+ * set with times as scores, so expired fields are counted without reading them.
+ */
+final class FieldExpiries {
+  private final ScoreRows index;
+
+  FieldExpiries(ObjectRow head, HashDetail detail, BranchBuffer branches) {
+    Tombstones bounds = new Tombstones(0, score(detail.earliest()), score(detail.latest() + 1));
+    index = new ScoreRows(head.with(bounds), branches);
+  }
+
+  private static Bytes score(long millis) {
+    return new ByteWriter(Long.BYTES).u64(millis).toBytes();
+  }
+
+  void add(StorageBatch batch, Bytes field, long millis) {
+    index.move(batch, field, Optional.empty(), Optional.of(score(millis)));
+  }
+
+  void remove(StorageBatch batch, Bytes field, long millis) {
+    index.move(batch, field, Optional.of(score(millis)), Optional.empty());
+  }
+
+  /** How many fields have expired at {@code clockMillis}. */
+  long countExpired(StorageView view, long clockMillis) {
+    return index.ranks().rank(view, index.capped(score(clockMillis + 1)));
+  }
+
+  /** The first expiry after {@code millis}; 0 if there is none. */
+  long firstAfter(StorageView view, long millis) {
+    return first(view, index.rows(score(millis + 1), Optional.empty()), false);
+  }
+
+  /** The last expiry; 0 if there is none. */
+  long last(StorageView view) {
+    return first(view, all(), true);
+  }
+
+  private long first(StorageView view, KeyRange range, boolean backward) {
+    if (range.isEmpty()) {
+      return 0;
+    }
+    try (StorageCursor rows = view.first(range, backward, 1)) {
+      return rows.next() ? expiryMillis(rows.key()) : 0;
+    }
+  }
+
+  /** All rows; their keys are for {@link #field} and {@link #expiryMillis}. */
+  KeyRange all() {
+    return index.rows(Bytes.EMPTY, Optional.empty());
+  }
+
+  Bytes field(Bytes key) {
+    return index.member(key);
+  }
+
+  long expiryMillis(Bytes key) {
+    return new ByteReader(index.place(key)).u64();
+  }
+}

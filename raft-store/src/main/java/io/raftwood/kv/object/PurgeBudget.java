@@ -1,0 +1,32 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.kv.KvLimits;
+
+/** How many expired records, objects and fields one command may still remove. */
+public final class PurgeBudget {
+  /** A purge stops once what it has removed reaches this size. */
+  private static final long BYTES_MAX = 8 << 20;
+
+  private int rowsLeft;
+  private long bytesLeft;
+
+  /** For up to {@code rows} removals in a group of feature level {@code level}. */
+  public PurgeBudget(int rows, int level) {
+    rowsLeft = rows;
+    bytesLeft = level < KvLimits.SHORT_PURGE_LEVEL ? Long.MAX_VALUE : BYTES_MAX;
+  }
+
+  public boolean isLeft() {
+    return rowsLeft > 0 && bytesLeft > 0;
+  }
+
+  public int rowsLeft() {
+    return rowsLeft;
+  }
+
+  /** Notes one removal; the last may take more bytes than are left. */
+  public void take(long bytes) {
+    rowsLeft--;
+    bytesLeft -= bytes;
+  }
+}
