@@ -10,6 +10,8 @@ import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.FeatureLevel;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code raftwood user add|passwd|rm|list|import-htpasswd}. */
+/** {@code raftwood user add|passwd|confine|rm|list|import-htpasswd}. */
 @Command(
     name = "user",
     mixinStandardHelpOptions = true,
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  raftwood user add alice                                the first user gets all roles",
       "  raftwood user add bob --role read --user alice --password-file ~/.raftwood-password",
+      "  raftwood user add shop --databases 1,2 --user alice    no access to other databases",
       "  raftwood user passwd bob --new-password-file new.txt --user alice",
       "  raftwood user import-htpasswd htpasswd                 lines user:password, as hustdb's",
       "",
@@ -43,6 +46,9 @@ public final class UserCommand extends CommandGroup {
   static final String NAME_RULE = "a user's name has 1..64 characters A-Za-z0-9_.@-";
   private static final String USUAL_ROLES = "read,write";
   private static final String ALL_ROLES = "read,write,admin";
+  private static final String DATABASES_LABEL = "N[,N...]|all";
+  private static final String DATABASES_RULE =
+      "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0.";
   private static final int LINE_BYTES_MAX = 1 << 16;
   private static final byte[] NO_BODY = new byte[0];
 
@@ -62,6 +68,18 @@ public final class UserCommand extends CommandGroup {
     private Optional<String> roles = Optional.empty();
   }
 
+  static final class DatabaseOptions {
+    @Option(
+        names = "--databases",
+        paramLabel = DATABASES_LABEL,
+        description = DATABASES_RULE + " Default: all; a replaced user keeps the present ones.")
+    private Optional<String> databases = Optional.empty();
+
+    String shown() {
+      return databases.map(text -> "; databases " + text).orElse("");
+    }
+  }
+
   static final class NewPasswordOptions {
     @Option(
         names = "--new-password-file",
@@ -74,12 +92,14 @@ public final class UserCommand extends CommandGroup {
   int add(
       @Parameters(paramLabel = "NAME", description = "1..64 characters A-Za-z0-9_.@-") String name,
       @Mixin RoleOptions wanted,
+      @Mixin DatabaseOptions scope,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
     AdminClient calls = new AdminClient(options);
+    String databases = parameter(calls, scope.databases);
     String roles = wanted.roles.orElseGet(() -> usualRoles(calls));
-    put(calls, name, "new&roles=" + roles, newPassword(password));
-    out().println("added " + name + ": " + roles);
+    put(calls, name, "new&roles=" + roles + databases, newPassword(password));
+    out().println("added " + name + ": " + roles + scope.shown());
     return ExitCode.OK;
   }
 
@@ -97,6 +117,26 @@ public final class UserCommand extends CommandGroup {
   }
 
   @Command(
+      name = "confine",
+      mixinStandardHelpOptions = true,
+      description = "Changes a user's databases. The password and the roles stay.")
+  int confine(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--databases",
+              required = true,
+              paramLabel = DATABASES_LABEL,
+              description = DATABASES_RULE)
+          String databases,
+      @Mixin AdminOptions options) {
+    AdminClient calls = new AdminClient(options);
+    String query = "name=" + checked(name) + parameter(calls, Optional.of(databases));
+    calls.ask("POST", "/admin/users/confine?" + query, NO_BODY);
+    out().println("changed " + name + ": databases " + databases);
+    return ExitCode.OK;
+  }
+
+  @Command(
       name = "rm",
       mixinStandardHelpOptions = true,
       description = "Removes a user. The last admin cannot be removed.")
@@ -106,18 +146,26 @@ public final class UserCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists users and roles.")
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      description = "Lists users, roles and databases.")
   int list(@Mixin AdminOptions options) {
     String body = new AdminClient(options).ask("GET", "/admin/users", NO_BODY);
     if (options.json()) {
       out().println(body.strip());
       return ExitCode.OK;
     }
-    TextTable table = new TextTable("USER", "ROLES");
+    TextTable table = new TextTable("USER", "ROLES", "DATABASES");
     JSONArray users = JSON.parseArray(body);
     for (int i = 0; i < users.size(); i++) {
       JSONObject user = users.getJSONObject(i);
-      table.add(user.getString("name"), String.join(",", user.getList("roles", String.class)));
+      table.add(
+          user.getString("name"),
+          String.join(",", user.getList("roles", String.class)),
+          user.containsKey("databases")
+              ? String.join(",", user.getList("databases", String.class))
+              : "all");
     }
     out().print(table);
     out().flush();
@@ -135,9 +183,11 @@ public final class UserCommand extends CommandGroup {
   int importHtpasswd(
       @Parameters(paramLabel = "FILE") Path file,
       @Mixin RoleOptions wanted,
+      @Mixin DatabaseOptions scope,
       @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
       @Mixin AdminOptions options) {
     AdminClient calls = new AdminClient(options);
+    String databases = parameter(calls, scope.databases);
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
       for (var next = users.next(); next.isPresent(); next = users.next()) {
         String name = next.get().name();
@@ -145,7 +195,7 @@ public final class UserCommand extends CommandGroup {
         String roles;
         try {
           roles = wanted.roles.orElseGet(() -> usualRoles(calls));
-          put(calls, name, (replace ? "any" : "new") + "&roles=" + roles, password);
+          put(calls, name, (replace ? "any" : "new") + "&roles=" + roles + databases, password);
         } catch (CommandFailedException e) {
           throw users.stopped(e);
         }
@@ -153,13 +203,32 @@ public final class UserCommand extends CommandGroup {
           // The first admin authorizes the later requests, unless a user was given.
           calls.asIfUnnamed(CredentialOptions.header(name, password));
         }
-        out().println("added " + name + ": " + roles);
+        out().println("added " + name + ": " + roles + scope.shown());
       }
       if (users.isEmpty()) {
         spec.commandLine().getErr().println("raftwood: " + file + " has no users");
       }
     }
     return ExitCode.OK;
+  }
+
+  /** Checks the level first: an older node would ignore the parameter, and grant all databases. */
+  private String parameter(AdminClient calls, Optional<String> databases) {
+    if (databases.isEmpty()) {
+      return "";
+    }
+    if (DatabaseSet.parse(databases.get()).isEmpty()) {
+      throw CommandFailedException.usage(
+          "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
+    }
+    int level = JSON.parseObject(calls.ask("GET", "/admin/level", NO_BODY)).getIntValue("level");
+    if (level < FeatureLevel.RELEASE_1_1) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "--databases needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
+              .formatted(FeatureLevel.RELEASE_1_1, level));
+    }
+    return "&databases=" + databases.get();
   }
 
   private static String usualRoles(AdminClient calls) {

@@ -47,11 +47,14 @@ public final class AuthFailures {
                   + " exists");
     }
     if (error.startsWith(FORBIDDEN)) {
-      String role = error.substring(Math.min(error.length(), FORBIDDEN.length() + 1));
+      String missing = error.substring(Math.min(error.length(), FORBIDDEN.length() + 1));
       return Optional.of(
-          "the user lacks the role '"
-              + role
-              + "'; 'raftwood user list' shows who has it, --user selects another user");
+          "the user lacks "
+              + (missing.startsWith("database") ? missing : "the role '" + missing + "'")
+              + "; 'raftwood user list' shows who has it, --user selects another user");
+    }
+    if (error.equals("confined-admin")) {
+      return Optional.of("an admin must have all databases: give an application a user of its own");
     }
     if (error.startsWith("password-delayed")) {
       return Optional.of(

@@ -97,6 +97,8 @@ public enum Outcome {
 
   /** The first user must be an admin. */
   FIRST_NOT_ADMIN,
+  /** An admin cannot be confined to databases. */
+  CONFINED_ADMIN,
 
   /** The change would leave no admin. */
   LAST_ADMIN,

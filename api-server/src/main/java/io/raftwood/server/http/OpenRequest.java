@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
@@ -239,6 +240,11 @@ final class OpenRequest
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
     return context.access().verdict(access, exchange, id);
+  }
+
+  @Override
+  public void requireDatabases(DatabaseSet databases) {
+    context.access().requireDatabases(databases, exchange);
   }
 
   @Override

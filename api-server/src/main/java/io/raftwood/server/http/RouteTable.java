@@ -149,7 +149,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new SlowLogHandler(admin.controls(), shared.slow()).routes(),
         new SlotTableHandler(admin, shared.settings()).routes(),
         new UserHandler(admin, passwords, access).routes(),
-        new WhoAmIHandler(access.authentication()).routes());
+        new WhoAmIHandler(shared.access()).routes());
   }
 
   @SafeVarargs

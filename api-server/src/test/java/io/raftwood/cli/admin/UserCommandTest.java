@@ -3,6 +3,7 @@ package io.raftwood.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cli.CliRun;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,29 @@ class UserCommandTest {
     CliRun last = user("", "rm", "alice", "--user", "alice", own);
     assertThat(last.err()).contains("last-admin");
     assertThat(user("", "rm", "bob", "--user", "alice", own).err()).contains("no-such-user");
+  }
+
+  @Test
+  void aUserKeepsItsDatabasesUntilOthersAreNamed() throws IOException {
+    user("secret", "add", "alice");
+    Path own = file("own", "secret");
+    assertThat(user("p", "add", "shop", "--databases", "1,2", "--user", "alice", own).err())
+        .contains("--databases needs feature level 7");
+    node.hasLevel(FeatureLevel.NEWEST);
+    assertThat(user("p", "add", "shop", "--databases", "1,2", "--user", "alice", own).out())
+        .isEqualTo("added shop: read,write; databases 1,2\n");
+    user("q", "passwd", "shop", "--user", "alice", own);
+    user("", "import-htpasswd", file("lines", "shop:r"), "--replace", "--user", "alice", own);
+    assertThat(user("", "list", "--user", "alice", own).out())
+        .containsPattern("shop +read,write +1,2")
+        .containsPattern("admin +all");
+    Path shop = file("shop", "r");
+    assertThat(kv("put", "k", "v", "--user", "shop", shop).err()).contains("lacks database 0");
+    assertThat(user("", "confine", "shop", "--databases", "16").exitCode()).isEqualTo(2);
+    assertThat(user("", "confine", "alice", "--databases", "1", "--user", "alice", own).err())
+        .contains("an admin must have all databases");
+    user("", "confine", "shop", "--databases", "all", "--user", "alice", own);
+    assertThat(kv("put", "k", "v", "--user", "shop", shop).exitCode()).isZero();
   }
 
   @Test

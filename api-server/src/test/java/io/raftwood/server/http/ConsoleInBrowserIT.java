@@ -218,6 +218,31 @@ class ConsoleInBrowserIT {
     }
   }
 
+  @Test
+  void aConfinedUserIsOfferedItsDatabasesOnly() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    try (TestServer guarded = new TestServer(TestServer.settings().with(access))) {
+      guarded.admin.hasLevel(FeatureLevel.NEWEST);
+      guarded.redis.callIn(2, List.of(Bytes.utf8("set"), Bytes.utf8("cart"), KEY));
+      offered(guarded, "root", Role.values());
+      browser.run("document.querySelector('#session input').click(); location.hash = '#/users'");
+      browser.await("document.querySelector('[name=databases]')");
+      browser.type("[name=name]", "shop");
+      browser.type("[type=password]", "secret");
+      browser.type("[name=databases]", "2, 5");
+      browser.press("Add");
+      browser.awaitText("2, 5");
+
+      offered(guarded, "shop", Role.READ);
+      browser.run("location.hash = '#/keys'");
+      browser.awaitText("cart");
+      assertThat(browser.await("document.querySelector('[name=db]').textContent")).isEqualTo("25");
+      assertThat(browser.await("document.querySelector('#screens').textContent"))
+          .contains("Watch")
+          .doesNotContain("Tables", "Trees");
+    }
+  }
+
   /** What stands beside the name of a new user who has logged in. */
   private String offered(TestServer guarded, String name, Role... roles) {
     PasswordHash hash =

@@ -99,6 +99,11 @@ final class FakeAdmin implements ClusterAdmin {
     return alarms;
   }
 
+  /** From now on the cluster has this feature level. */
+  public void hasLevel(int other) {
+    level = other;
+  }
+
   /** From now on n2 holds the feature level back for this reason, or nobody if it is empty. */
   void holdLevelBack(String why) {
     obstacle = why;

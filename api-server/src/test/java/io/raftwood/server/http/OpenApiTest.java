@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.Route;
 import java.io.IOException;
 import java.util.Locale;
@@ -41,9 +40,9 @@ class OpenApiTest {
 
   private static String served(Route route) {
     String method = route.method().isEmpty() ? "any" : route.method().toLowerCase(Locale.ROOT);
-    Access access = route.access() == Access.FIRST_USER ? Access.ADMIN : route.access();
+    String access = route.access().role().map(Enum::name).orElse(route.access().name());
     String body = route.takesBody() ? " with a body" : "";
-    return method + " " + access.name().toLowerCase(Locale.ROOT) + body;
+    return method + " " + access.toLowerCase(Locale.ROOT) + body;
   }
 
   private static String described(JSONObject methods, boolean anyMethod) {

@@ -136,6 +136,11 @@ public final class RunningEndpoint implements AutoCloseable {
     return server.store.lastOptions();
   }
 
+  /** From now on the cluster has this feature level. */
+  public void hasLevel(int level) {
+    server.admin.hasLevel(level);
+  }
+
   @Override
   public void close() {
     server.close();

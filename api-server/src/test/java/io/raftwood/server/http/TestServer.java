@@ -18,12 +18,14 @@ import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -152,6 +154,10 @@ public final class TestServer implements AutoCloseable {
   /** From now on the node has the present users only, as after a crash without a majority. */
   public void keepUsersUnconfirmed() {
     admin.meta().keepUsersUnconfirmed();
+  }
+
+  public Collection<Route> routes() {
+    return endpoint.routes().all();
   }
 
   /** What ports of other protocols share. */

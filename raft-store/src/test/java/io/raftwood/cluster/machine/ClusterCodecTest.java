@@ -25,9 +25,11 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.fixtures.Formations;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.peer.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -151,6 +153,36 @@ class ClusterCodecTest {
     TableIds ids = new TableIds(List.of(new TableIds.Issued(7, 300), new TableIds.Issued(8, 301)));
     check(ids.encode(), ids, bytes -> TableIds.decode(Optional.of(bytes)), TableIds::encode);
     assertThat(ids.encode().toHex()).isEqualTo("010207ac0208ad02");
+  }
+
+  @Test
+  void aUsersDatabasesNeedLevel7() {
+    DatabaseSet databases = DatabaseSet.of(1, 15);
+    String password = "e807" + "0f".repeat(16) + "f0".repeat(32);
+    Users users =
+        new Users(5, List.of(new UserRecord("al", Set.of(Role.WRITE), databases, PASSWORD, 5)));
+    assertThat(Users.decode(users.encode())).isEqualTo(users);
+    assertThat(users.encode().toHex()).isEqualTo("01050102616c" + "828002" + password + "05");
+    Map.of(
+            "011d0002616c02" + password + "8002",
+            new ClusterCommand.PutUser(
+                ClusterCommand.UserRule.NEW,
+                "al",
+                Set.of(Role.WRITE),
+                PASSWORD,
+                Optional.of(databases)),
+            "011e02616c8002",
+            new ClusterCommand.ConfineUser("al", databases))
+        .forEach(
+            (hex, command) -> {
+              check(
+                  Bytes.fromHex(hex),
+                  command,
+                  ClusterCommandCodec::decode,
+                  ClusterCommandCodec::encode);
+              assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
+              assertThat(ClusterCommandCodec.level(Bytes.fromHex(hex))).isEqualTo(7);
+            });
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.raftwood.server.http.access;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.access.Authentication;
 import io.raftwood.server.client.access.BasicCredentials;
 import io.raftwood.server.client.access.ClientCertificate;
@@ -41,6 +43,10 @@ public final class AccessControl {
 
   private static final AttachmentKey<Optional<ClientCertificate>> CERTIFICATE =
       AttachmentKey.create(Optional.class);
+
+  /** The databases that a request's handler has required. */
+  private static final AttachmentKey<DatabaseSet> REQUIRED =
+      AttachmentKey.create(DatabaseSet.class);
 
   private final boolean on;
   private final Supplier<Users> users;
@@ -114,7 +120,40 @@ public final class AccessControl {
             ? withoutPassword(needed, exchange, now).join()
             : verdictNow(
                 needed, BasicCredentials.parse(header).flatMap(given -> then.find(given.name())));
-    return Optional.of(verdict).filter(reply -> reply.outcome() != Outcome.OK);
+    return verdict.outcome() == Outcome.OK
+        ? missingDatabase(exchange, now).map(name -> Reply.of(Outcome.FORBIDDEN, name))
+        : Optional.of(verdict);
+  }
+
+  /** See {@link io.raftwood.server.http.call.ApiExchange#requireDatabases}. */
+  public void requireDatabases(DatabaseSet databases, HttpServerExchange exchange) {
+    exchange.putAttachment(REQUIRED, databases);
+    Users now = users.get();
+    Optional<String> missing = missingDatabase(exchange, now);
+    if (missing.isPresent()) {
+      throw new RequestRefusedException(
+          now.confirmed() ? Outcome.FORBIDDEN : Outcome.NOT_READY, missing.get());
+    }
+  }
+
+  private Optional<String> missingDatabase(HttpServerExchange exchange, Users now) {
+    DatabaseSet required = exchange.getAttachment(REQUIRED);
+    if (!on || required == null) {
+      return Optional.empty();
+    }
+    return missingDatabase(
+        required.numbers(),
+        user(exchange).flatMap(now::find).map(UserRecord::databases).orElse(DatabaseSet.NONE));
+  }
+
+  /** The first of {@code required} that is not {@code allowed}, as a refusal names it. */
+  private static Optional<String> missingDatabase(List<Integer> required, DatabaseSet allowed) {
+    for (int database : required) {
+      if (!allowed.contains(database)) {
+        return Optional.of("database " + database);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The verdict on a client that authenticated as {@code earlier}; a changed user is rejected. */
@@ -138,14 +177,21 @@ public final class AccessControl {
 
   private static CompletableFuture<Reply> verdict(
       Access needed, Optional<UserRecord> user, Users now) {
-    Optional<Role> role = needed.role();
-    if (user.isPresent() && (role.isEmpty() || user.get().may(role.get()))) {
+    Optional<String> missing =
+        user.flatMap(
+            known ->
+                needed
+                    .role()
+                    .filter(role -> !known.may(role))
+                    .map(Role::token)
+                    .or(() -> missingDatabase(needed.databases(), known.databases())));
+    if (user.isPresent() && missing.isEmpty()) {
       return ADMITTED;
     }
     if (!now.confirmed()) {
       return NOT_READY;
     }
-    return user.isEmpty() ? UNAUTHORIZED : done(Reply.of(Outcome.FORBIDDEN, role.get().token()));
+    return user.isEmpty() ? UNAUTHORIZED : done(Reply.of(Outcome.FORBIDDEN, missing.get()));
   }
 
   /** The user name of an admitted request; empty if the request is anonymous. */

@@ -33,7 +33,7 @@ public final class HealthHandler {
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "health", OutcomeGroup.SERVICE, call -> call.respond(health()))
-            .with(Access.READ));
+            .with(Access.READ_ANYWHERE));
   }
 
   private Reply health() {

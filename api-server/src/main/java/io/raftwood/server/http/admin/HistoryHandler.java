@@ -31,7 +31,7 @@ public final class HistoryHandler {
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "metrics/history", OutcomeGroup.SERVICE, this::history)
-            .with(Access.READ));
+            .with(Access.READ_ANYWHERE));
   }
 
   private void history(ApiExchange call) {

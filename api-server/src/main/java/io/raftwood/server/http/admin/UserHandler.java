@@ -12,12 +12,16 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -27,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,6 +40,7 @@ import java.util.Set;
  */
 public final class UserHandler {
   private static final String JSON_TYPE = "application/json";
+  private static final String DATABASES = "databases";
 
   private final ClusterAdmin admin;
   private final PasswordWork work;
@@ -56,6 +62,7 @@ public final class UserHandler {
         new Route(
                 "/admin/users/put", "admin/users/put", OutcomeGroup.ADMIN, true, "POST", this::put)
             .with(first),
+        Route.only("POST", "admin/users/confine", OutcomeGroup.ADMIN, this::confine),
         Route.only("POST", "admin/users/remove", OutcomeGroup.ADMIN, this::remove));
   }
 
@@ -72,14 +79,23 @@ public final class UserHandler {
   private static Map<String, Object> shown(UserRecord user) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", user.name());
-    fields.put("roles", user.roles().stream().map(Role::token).toList());
+    putRights(user, fields);
     return fields;
+  }
+
+  /** Adds the roles, and the databases unless the user has all. */
+  static void putRights(UserRecord user, Map<String, Object> fields) {
+    fields.put("roles", user.roles().stream().map(Role::token).toList());
+    if (!user.databases().isAll()) {
+      fields.put(DATABASES, user.databases().numbers());
+    }
   }
 
   private void put(ApiExchange call) {
     String name = name(call);
     UserRule rule = rule(call);
     Set<Role> roles = roles(call, rule);
+    Optional<DatabaseSet> databases = databases(call);
     Bytes password = call.body();
     if (password.isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
@@ -92,8 +108,41 @@ public final class UserHandler {
             .thenCompose(
                 hash ->
                     admin.propose(
-                        new ClusterCommand.PutUser(rule, name, roles, hash), call.deadline())),
+                        new ClusterCommand.PutUser(rule, name, roles, hash, databases),
+                        call.deadline())),
         UserHandler::reply);
+  }
+
+  private void confine(ApiExchange call) {
+    String name = name(call);
+    DatabaseSet databases =
+        databases(call)
+            .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, DATABASES));
+    call.respondWhen(
+        admin.propose(new ClusterCommand.ConfineUser(name, databases), call.deadline()),
+        UserHandler::reply);
+  }
+
+  /** A parameter that is misspelled or empty must not give a user all databases. */
+  private Optional<DatabaseSet> databases(ApiExchange call) {
+    if (!call.query().mentions(DATABASES)) {
+      Guard.DATABASES.refuseMisspelled(call.query().names());
+      return Optional.empty();
+    }
+    Optional<DatabaseSet> databases =
+        call.query()
+            .first(DATABASES)
+            .map(text -> text.replaceAll("%2[cC]", ","))
+            .flatMap(DatabaseSet::parse);
+    if (databases.isEmpty() || call.query().repeats(DATABASES)) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, DATABASES);
+    }
+    if (admin.levels().level() < FeatureLevel.RELEASE_1_1) {
+      throw new LevelTooLowException(
+          "a user's databases need feature level %d; 'raftwood admin level' says what is missing"
+              .formatted(FeatureLevel.RELEASE_1_1));
+    }
+    return databases;
   }
 
   private Bytes salt() {
@@ -171,6 +220,8 @@ public final class UserHandler {
         return Outcome.UNAUTHORIZED;
       case FIRST_NOT_ADMIN:
         return Outcome.FIRST_NOT_ADMIN;
+      case CONFINED_ADMIN:
+        return Outcome.CONFINED_ADMIN;
       case LAST_ADMIN:
         return Outcome.LAST_ADMIN;
       default:

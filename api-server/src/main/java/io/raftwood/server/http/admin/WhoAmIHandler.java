@@ -2,28 +2,28 @@ package io.raftwood.server.http.admin;
 
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.access.Authentication;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** {@code whoami}: the caller's name and roles. Runs on I/O threads. */
+/** {@code whoami}: the caller's name, roles and databases. Runs on I/O threads. */
 public final class WhoAmIHandler {
   private static final String JSON_TYPE = "application/json";
-  private static final List<Access> ROLES = List.of(Access.READ, Access.WRITE, Access.ADMIN);
 
-  private final boolean authentication;
+  private final Authentication authentication;
 
-  /** Says whether passwords are asked for. */
-  public WhoAmIHandler(boolean authentication) {
+  public WhoAmIHandler(Authentication authentication) {
     this.authentication = authentication;
   }
 
@@ -33,26 +33,20 @@ public final class WhoAmIHandler {
   }
 
   private void respond(ApiExchange call) {
-    CompletableFuture<List<String>> roles = CompletableFuture.completedFuture(new ArrayList<>());
-    for (Access role : ROLES) {
-      roles =
-          roles.thenCombine(
-              call.verdict(role),
-              (found, verdict) -> {
-                if (verdict.outcome() == Outcome.OK) {
-                  found.add(role.name().toLowerCase(Locale.ROOT));
-                }
-                return found;
-              });
-    }
-    call.respondWhen(roles, found -> reply(call, found));
+    Optional<UserRecord> user = call.user().flatMap(authentication.users().get()::find);
+    call.respond(
+        authentication.on() && user.isEmpty() ? Reply.of(Outcome.UNAUTHORIZED) : reply(user));
   }
 
-  private Reply reply(ApiExchange call, List<String> roles) {
+  private Reply reply(Optional<UserRecord> user) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("authentication", authentication);
-    call.user().ifPresent(name -> fields.put("user", name));
-    fields.put("roles", roles);
+    fields.put("authentication", authentication.on());
+    if (user.isPresent()) {
+      fields.put("user", user.get().name());
+      UserHandler.putRights(user.get(), fields);
+    } else {
+      fields.put("roles", Stream.of(Role.values()).map(Role::token).toList());
+    }
     return Reply.body(
         Outcome.OK, Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n")), JSON_TYPE);
   }

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.cluster.user.Role;
+import java.util.List;
 import java.util.Optional;
 
 /** The access level that an endpoint requires when authentication is on. */
@@ -9,19 +10,31 @@ public enum Access {
   FREE(Optional.empty()),
   /** Every user. */
   USER(Optional.empty()),
-  /** Users with {@link Role#READ}. */
+  /**
+   * Users with {@link Role#READ}, whatever their databases. The endpoint shows no key, or calls
+   * {@link ApiExchange#requireDatabases}.
+   */
+  READ_ANYWHERE(Optional.of(Role.READ)),
+  /** Users with {@link Role#READ} and database 0. */
   READ(Optional.of(Role.READ)),
-  /** Users with {@link Role#WRITE}. */
+  /** Users with {@link Role#WRITE} and database 0. */
   WRITE(Optional.of(Role.WRITE)),
   /** Users with {@link Role#ADMIN}. */
   ADMIN(Optional.of(Role.ADMIN)),
   /** Like {@link #ADMIN}, but also any client on this machine while there is no user. */
   FIRST_USER(Optional.of(Role.ADMIN));
 
+  private static final List<Integer> DATABASE_0 = List.of(0);
+
   private final Optional<Role> role;
 
   Access(Optional<Role> role) {
     this.role = role;
+  }
+
+  /** The databases that are needed: records, trees and the cache count as database 0. */
+  public List<Integer> databases() {
+    return this == READ || this == WRITE ? DATABASE_0 : List.of();
   }
 
   /** The role that is needed. */

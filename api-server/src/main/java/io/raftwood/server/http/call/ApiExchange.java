@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.LongReads;
@@ -47,6 +48,14 @@ public interface ApiExchange {
    * io.raftwood.server.client.Outcome#OK}, or the refusal.
    */
   CompletableFuture<Reply> verdict(Access access);
+
+  /**
+   * Refuses the request unless the caller has {@code databases}; the later loss of one is a {@link
+   * #revocation}. Not for a call within a batch.
+   */
+  default void requireDatabases(DatabaseSet databases) {
+    throw new IllegalStateException("a call within another one is in database 0");
+  }
 
   /** Sends the response. Only the first call counts. */
   void respond(Reply reply);

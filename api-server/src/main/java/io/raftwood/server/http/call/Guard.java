@@ -20,6 +20,8 @@ public enum Guard {
   IDEMPOTENCY_KEY(
       "the header Idempotency-Key, or idempotency-key in a line of a batch",
       Set.of("idempotencykey", "xidempotencykey", "idempotentkey", "idempotencytoken")),
+  /** The databases that a user is confined to. */
+  DATABASES("databases", Set.of("databases", "database", "db", "dbs")),
   /** The flag that makes a batch atomic. */
   ATOMIC("atomic", Set.of("atomic", "atomically"));
 

@@ -2,6 +2,7 @@ package io.raftwood.server.http.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonWriter;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.raft.Bundle;
@@ -15,6 +16,7 @@ import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -57,9 +59,15 @@ public final class RedisKeysHandler {
 
   public List<Route> routes() {
     return List.of(
-        Route.withBody("redis/keys", OutcomeGroup.SCAN, this::keys),
+        Route.withBody("redis/keys", OutcomeGroup.SCAN, this::keys).with(Access.READ_ANYWHERE),
         new Route(
-            "/redis/describe", "redis/describe", OutcomeGroup.SCAN, true, "POST", this::describe));
+                "/redis/describe",
+                "redis/describe",
+                OutcomeGroup.SCAN,
+                true,
+                "POST",
+                this::describe)
+            .with(Access.READ_ANYWHERE));
   }
 
   /** The parameter {@code db}. */
@@ -78,6 +86,7 @@ public final class RedisKeysHandler {
   private void keys(ApiExchange call) {
     RawQuery query = FormBody.parameters(call, PARAMETERS_MAX);
     int database = database(query);
+    call.requireDatabases(DatabaseSet.of(database));
     boolean details = PARAMETERS.flag(query, "details", true);
     RedisListing scan = database == 0 ? scan(query) : new RedisListing.Of(database, scan(query));
     call.respondFrom(
@@ -135,6 +144,7 @@ public final class RedisKeysHandler {
 
   private void describe(ApiExchange call) {
     int database = database(call.query());
+    call.requireDatabases(DatabaseSet.of(database));
     List<Bytes> names = names(call.body());
     call.memory().add((long) COPIES * call.body().length());
     call.respondFrom(

@@ -17,6 +17,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.WatchSettings;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
@@ -70,7 +71,8 @@ public final class WatchHandler {
   }
 
   public List<Route> routes() {
-    return List.of(Route.withBody("watch", OutcomeGroup.SCAN, this::watch));
+    return List.of(
+        Route.withBody("watch", OutcomeGroup.SCAN, this::watch).with(Access.READ_ANYWHERE));
   }
 
   private void watch(ApiExchange call) {
@@ -80,6 +82,7 @@ public final class WatchHandler {
     }
     int cluster = WatchCursor.mark(id);
     WatchSpec order = parameters.read(call, cluster);
+    call.requireDatabases(order.databases());
     Bytes selection = WatchSpec.selection(order.filter());
     Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection);
     boolean cached = order.filter().kinds().contains(ChangeKind.CACHE);

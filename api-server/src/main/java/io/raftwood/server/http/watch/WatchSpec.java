@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.kv.DatabaseSet;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -26,6 +27,13 @@ record WatchSpec(
   /** The memory of the request's names: in the filter, in the selection and in the cursor. */
   long bytes() {
     return 2L * filter.name().length() + cursor.textBytesMax();
+  }
+
+  /** The databases whose changes the filter takes. */
+  DatabaseSet databases() {
+    return filter.kinds().contains(ChangeKind.OBJECT)
+        ? filter.table().map(table -> DatabaseSet.of(table.at(0))).orElse(DatabaseSet.ALL)
+        : DatabaseSet.of(0);
   }
 
   /** What cursors of a watch by {@code filter} are bound to. */

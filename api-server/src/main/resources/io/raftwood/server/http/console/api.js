@@ -21,6 +21,8 @@ export const session = {
   user: '',
   /** @type {string[]} */
   roles: [],
+  /** The Redis databases that the user has. Records, tables and trees count as database 0. */
+  databases: Array.from({ length: 16 }, (_, db) => String(db)),
   /** Whether the reader has switched changes on. */
   changes: false,
   /** Whether values are hidden, in front of an audience. */
@@ -61,6 +63,7 @@ const REASONS = {
   'disk-full': 'The disks are full.',
   'too-many-watchers': 'This node has too many watchers. Try another node.',
   'not-ready': 'The node is not ready yet.',
+  'confined-admin': 'An admin must have all databases.',
   unauthorized: 'Wrong user name or password.',
   'unknown-path': 'This node does not support the request. It may run an older build.',
 };
@@ -82,7 +85,7 @@ function explained(status, error) {
     return `Not possible now: ${detail}.`;
   }
   if (word === 'forbidden') {
-    return `You need the role ${detail}.`;
+    return detail.startsWith('database') ? `You have no access to ${detail}.` : `You need the role ${detail}.`;
   }
   if (word === 'password-delayed') {
     return `Too many wrong passwords. Wait ${detail}.`;

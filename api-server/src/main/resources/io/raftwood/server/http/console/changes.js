@@ -1,7 +1,7 @@
 import { ask, curl, Refusal, session } from './api.js';
 import { clipped, ofText, shown, toText } from './bytes.js';
 import { button, choice, commands, el, failure, fill } from './dom.js';
-import { DATABASES, inQuotes, replies } from './redis.js';
+import { inQuotes, replies } from './redis.js';
 import { address } from './screen.js';
 
 /** Older changes leave the page. */
@@ -49,8 +49,9 @@ const SOURCES = {
  */
 export function changes(screen) {
   const prefix = el('input', { name: 'prefix', value: toText(screen.params.prefix ?? ''), autocomplete: 'off' });
-  const source = choice('source', Object.entries(SOURCES).map(([name, { title }]) => [name, title]), screen.params.source ?? '');
-  const db = choice('db', DATABASES.map((number) => [number]), screen.params.db ?? '0');
+  const offered = Object.entries(SOURCES).filter(([name]) => name !== 'records' || session.databases.includes('0'));
+  const source = choice('source', offered.map(([name, { title }]) => [name, title]), screen.params.source ?? '');
+  const db = choice('db', session.databases.map((number) => [number]), screen.params.db ?? '0');
   source.addEventListener('change', () => (location.hash = address('changes', { source: source.value })));
   const { field, heads } = SOURCES[source.value] ?? { field: '', heads: [] };
   const subject = (/** @type {string} */ names) => ({ source: source.value, db: db.value, prefix: names });

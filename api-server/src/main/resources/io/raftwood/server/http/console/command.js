@@ -1,7 +1,7 @@
 import { curl, session } from './api.js';
 import { beginning, ofText, size } from './bytes.js';
 import { button, choice, commands, el, failure, fill } from './dom.js';
-import { DATABASES, inQuotes, redis, replies, Status } from './redis.js';
+import { inQuotes, redis, replies, Status } from './redis.js';
 import { howToChange } from './screen.js';
 
 /** @typedef {import('./redis.js').Reply} Reply */
@@ -18,7 +18,7 @@ const entered = /** @type {string[]} */ ([]);
  * @param {import('./screen.js').Screen} screen
  */
 export function command(screen) {
-  const db = choice('db', DATABASES.map((number) => [number]), screen.params.db ?? '0');
+  const db = choice('db', session.databases.map((number) => [number]), screen.params.db ?? '0');
   const input = el('textarea', { name: 'command', 'aria-label': 'Redis command', rows: 2, spellcheck: 'false', autocapitalize: 'off', placeholder: 'HGETALL user:1' });
   const hint = el('div', { class: 'hint quiet' });
   const output = el('div', { class: 'output', role: 'log' });

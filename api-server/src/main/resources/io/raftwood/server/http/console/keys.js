@@ -1,10 +1,10 @@
-import { curl, json, mayChange } from './api.js';
+import { curl, json, mayChange, session } from './api.js';
 import { ofText, toText } from './bytes.js';
 import { button, choice, commands, el, failure, fill } from './dom.js';
 import { label, level, listing } from './hierarchy.js';
 import { KEY_READ, ObjectView } from './object.js';
 import { NAMES_CHANGED, record } from './record.js';
-import { DATABASES, describe, TYPES } from './redis.js';
+import { describe, TYPES } from './redis.js';
 import { address, place } from './screen.js';
 
 /** A scan pauses after it has found so many names, and looks at as many in one step. */
@@ -30,7 +30,7 @@ const TYPE_NAMES = Object.entries(TYPES).map(([type, { name }]) => [type, name])
  * @param {import('./screen.js').Screen} screen
  */
 export function keys(screen) {
-  const { prefix = '', match = '', type = '', db = '0', by = ':', key } = screen.params;
+  const { prefix = '', match = '', type = '', db = session.databases[0] ?? '0', by = ':', key } = screen.params;
   const filter = { db, prefix, match, type };
   const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
   const tree = el('div', { class: 'tree' });
@@ -82,7 +82,7 @@ export function keys(screen) {
  */
 function searchForm(filter, by, signal) {
   const text = el('input', { name: 'prefix', value: toText(filter.match || filter.prefix) ?? '', placeholder: 'user: or *:cart', autocomplete: 'off' });
-  const db = choice('db', DATABASES.map((number) => [number]), filter.db);
+  const db = choice('db', session.databases.map((number) => [number]), filter.db);
   const type = choice('type', [['', 'all'], ...TYPE_NAMES], filter.type);
   const cut = choice('by', [[':'], ['/'], ['.'], ['-'], ['', 'none']], by);
   const total = el('output');

@@ -9,15 +9,15 @@ import { slow } from './slow.js';
 import { tables } from './tables.js';
 import { trees } from './trees.js';
 
-/** @typedef {{name: string, title: string, role: string, show: (screen: import('./screen.js').Screen) => void}} Entry */
+/** @typedef {{name: string, title: string, role: string, db?: string, show: (screen: import('./screen.js').Screen) => void}} Entry */
 
 /** @type {Entry[]} */
 const SCREENS = [
   { name: '', title: 'Overview', role: 'read', show: overview },
   { name: 'nodes', title: 'Nodes', role: 'read', show: nodes },
   { name: 'keys', title: 'Keys', role: 'read', show: onDemand(async () => (await import('./keys.js')).keys) },
-  { name: 'tables', title: 'Tables', role: 'read', show: tables },
-  { name: 'trees', title: 'Trees', role: 'read', show: trees },
+  { name: 'tables', title: 'Tables', role: 'read', db: '0', show: tables },
+  { name: 'trees', title: 'Trees', role: 'read', db: '0', show: trees },
   { name: 'command', title: 'Commands', role: 'read', show: onDemand(async () => (await import('./command.js')).command) },
   { name: 'changes', title: 'Watch', role: 'read', show: onDemand(async () => (await import('./changes.js')).changes) },
   { name: 'requests', title: 'Requests', role: '', show: slow },
@@ -49,7 +49,9 @@ function show() {
   open.abort();
   open = new AbortController();
   const { name, params } = place(location.hash);
-  const offered = SCREENS.filter(({ role }) => !role || session.roles.includes(role));
+  const offered = SCREENS.filter(
+    ({ role, db }) => (!role || session.roles.includes(role)) && (!db || session.databases.includes(db)),
+  );
   const chosen = offered.find((screen) => screen.name === name) ?? offered[0];
   fill(
     menu,
@@ -92,6 +94,7 @@ async function enter(again) {
     const me = await json({ path: '/whoami' });
     session.user = me.user ?? '';
     session.roles = me.roles;
+    session.databases = me.databases?.map(String) ?? session.databases;
     fill(
       corner,
       session.user && el('span', { class: 'quiet' }, session.user),

@@ -21,6 +21,7 @@ export function people(screen) {
     commands(
       command('user list'),
       command('user add NAME --role read,write'),
+      command('user confine NAME --databases 1,2'),
       curl({ method: 'POST', path: '/admin/users/put', query: { name: 'NAME', roles: 'read,write' } }, '@password'),
     ),
     el('h2', {}, 'Certificates'),
@@ -67,17 +68,18 @@ async function list(root, refusal) {
     confirm(`Remove the user ${name}?`) &&
     make({ method: 'POST', path: '/admin/users/remove', query: { name } });
   try {
-    /** @type {{name: string, roles: string[]}[]} */
+    /** @type {{name: string, roles: string[], databases?: number[]}[]} */
     const users = await json({ path: '/admin/users' });
-    const rows = users.map(({ name, roles }) => [
+    const rows = users.map(({ name, roles, databases }) => [
       name,
       roles.join(', '),
+      databases?.join(', ') ?? 'all',
       ...(changes ? [button(`Remove ${name}`, () => remove(name), 'danger')] : []),
     ]);
     fill(
       root,
       refusal !== undefined && failure(refusal),
-      table(['Name', 'Roles', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
+      table(['Name', 'Roles', 'Databases', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
       !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.'),
       changes && addition(make),
       howToChange('admin', 'add or remove users'),
@@ -91,6 +93,7 @@ async function list(root, refusal) {
 function addition(make) {
   const name = el('input', { name: 'name', required: true, autocomplete: 'off' });
   const password = el('input', { type: 'password', required: true, autocomplete: 'new-password' });
+  const databases = el('input', { name: 'databases', placeholder: 'all', title: 'For example 1,2', autocomplete: 'off' });
   const roles = ['read', 'write', 'admin'].map((role) => ({
     role,
     box: el('input', { type: 'checkbox', checked: role !== 'admin' }),
@@ -102,13 +105,14 @@ function addition(make) {
       class: 'bar',
       submit: (event) => {
         event.preventDefault();
-        const query = { name: ofText(name.value), roles: chosen().join(',') };
+        const query = { name: ofText(name.value), roles: chosen().join(','), databases: ofText(databases.value.trim().split(/[ ,]+/).join(',')) };
         make({ method: 'POST', path: '/admin/users/put', query, body: password.value });
       },
     },
     el('label', {}, 'New user ', name),
     el('label', {}, 'Password ', password),
     roles.map(({ role, box }) => el('label', {}, box, ' ' + role)),
+    el('label', {}, 'Databases ', databases),
     el('button', { class: 'main' }, 'Add'),
   );
 }

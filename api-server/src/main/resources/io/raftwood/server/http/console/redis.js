@@ -37,8 +37,6 @@ export const TYPES = {
   stream: { name: 'stream', unit: 'entry', units: 'entries' },
 };
 
-export const DATABASES = Array.from({ length: 16 }, (_, db) => String(db));
-
 /** Well below what one request may describe. */
 const DESCRIBED_BYTES = 512 * 1024;
 
