@@ -271,6 +271,26 @@ class ConsoleIT extends ConsoleOnCluster {
 
   @Test
   @Order(11)
+  void aFieldKeepsItsTtlUnlessThatIsEdited() throws IOException {
+    redis("HSETEX timed EXAT 4000000000 FIELDS 1 token old");
+    openKey("key=timed");
+    browser.awaitText("Value\tTTL in seconds");
+    assertThat(value("token")).isEqualTo("old");
+    browser.type("textarea", "new");
+    save();
+    assertThat(redis("HEXPIRETIME timed FIELDS 1 token")).isEqualTo("*1 :4000000000");
+    assertThat(value("token")).isEqualTo("new");
+    browser.type("[name=field-ttl]", "5999");
+    save();
+    assertThat(redis("HTTL timed FIELDS 1 token")).matches("\\*1 :5\\d{3}");
+    assertThat(value("token")).isEqualTo("new");
+    browser.type("[name=field-ttl]", "0");
+    save();
+    assertThat(redis("HTTL timed FIELDS 1 token\nDEL timed")).isEqualTo("*1 :-1 :1");
+  }
+
+  @Test
+  @Order(11)
   void aQueueGrowsAndDrains() throws IOException {
     redis("SELECT 1\nRPUSH jobs same first same");
     openKey("db=1&key=jobs");

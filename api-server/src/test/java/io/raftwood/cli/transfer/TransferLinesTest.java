@@ -75,6 +75,18 @@ class TransferLinesTest {
   }
 
   @Test
+  void onlyTheFieldOfAHashHasAnExpiryOfItsOwn() {
+    ElementItem item =
+        new ElementItem(
+            ObjectType.HASH, Bytes.utf8("h"), 0, 0, 99, Bytes.utf8("f"), Bytes.EMPTY, 77);
+    String line = ElementLines.of(0, item);
+    assertThat(line).contains("\"expires\":99,\"fieldExpires\":77");
+    assertThat(ExportedLine.of(line).element()).isEqualTo(item);
+    assertThatThrownBy(() -> ExportedLine.read(line.replace("hash", "set")))
+        .hasMessageContaining("only a hash has fieldExpires");
+  }
+
+  @Test
   void structureIsSaidOnlyIfAskedFor() {
     NodeId root = new NodeId(1140, 1);
     TreeCounters counters = new TreeCounters(2, 0, 1, 1, 0);

@@ -219,13 +219,14 @@ public final class RecordArchive implements Archive {
   }
 
   @Override
-  public int level(Bytes item) {
-    if (DatabaseItem.decode(item).database() != 0) {
-      return KvLimits.DATABASE_LEVEL;
-    }
-    return ElementItem.isOne(item)
-        ? ElementItem.decode(item).level()
-        : RecordItem.decode(item).level();
+  public int level(Bytes bytes) {
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    Bytes item = whole.item();
+    int level =
+        ElementItem.isOne(item)
+            ? ElementItem.decode(item).level()
+            : RecordItem.decode(item).level();
+    return whole.database() == 0 ? level : Math.max(level, KvLimits.DATABASE_LEVEL);
   }
 
   @Override

@@ -334,6 +334,16 @@ class RedisComparisonIT {
   private RedisReply comparable(List<Bytes> call, RedisReply response) {
     String name = call.get(0).toUtf8();
     RedisReply reply = FirstProtocol.of(response);
+    if (call.size() > 1 && call.get(1).startsWith(NewerCalls.ORDERED)) {
+      return reply;
+    }
+    if (name.matches("hp?ttl") && reply instanceof RedisReply.Array times) {
+      return NewerCalls.rounded(name, times);
+    }
+    return normalized(call, name, reply);
+  }
+
+  private RedisReply normalized(List<Bytes> call, String name, RedisReply reply) {
     if (newer && reply instanceof RedisReply.Error error) {
       // Valkey leaves that name out.
       return new RedisReply.Error(error.code(), error.message().replace("Redis ", ""));

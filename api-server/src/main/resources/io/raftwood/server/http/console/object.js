@@ -20,6 +20,38 @@ const EMPTY_STEPS = 100;
 
 const HIDDEN = '•••';
 
+/**
+ * The seconds in a TTL field; empty for none.
+ *
+ * @param {HTMLInputElement} input
+ */
+function typedSeconds(input) {
+  const typed = input.value.trim().replace(/^0+/, '');
+  if (!/^\d*$/.test(typed)) {
+    throw new Error('The TTL is a whole number of seconds, or empty for none.');
+  }
+  return typed;
+}
+
+/** @param {Item} [item] */
+function secondsLeft(item) {
+  return item?.ttl !== undefined && item.ttl > 0 ? String(item.ttl) : '';
+}
+
+/**
+ * The options of `HSETEX` for a field's form; none if a plain write will do.
+ *
+ * @param {HTMLInputElement} input
+ * @param {Item} [item]
+ */
+function expiryOptions(input, item) {
+  const typed = typedSeconds(input);
+  if (item?.ttl !== undefined && typed === secondsLeft(item)) {
+    return ['KEEPTTL'];
+  }
+  return typed ? ['EX', typed] : undefined;
+}
+
 /** A key that is read by Redis commands, a page at a time, and again whenever it changes. */
 export class ObjectView {
   /**
@@ -112,6 +144,7 @@ export class ObjectView {
     this.cursors = cursors;
     try {
       const { items, next } = await this.read(cursors[cursors.length - 1] ?? '');
+      await this.readTtls(items);
       if (reading !== this.reading) {
         return;
       }
@@ -120,9 +153,11 @@ export class ObjectView {
         return;
       }
       const empty = `No ${TYPES[this.found.type]?.units}${next ? ' so far' : ''}.`;
+      const timed = items.some(secondsLeft);
+      const rows = items.map((item) => (timed ? [...this.row(item), secondsLeft(item)] : this.row(item)));
       fill(
         this.page,
-        table(this.type.heads, items.map((item) => this.row(item)), empty),
+        table(timed ? [...this.type.heads, 'TTL in seconds'] : this.type.heads, rows, empty),
         el(
           'div',
           { class: 'bar' },
@@ -157,6 +192,26 @@ export class ObjectView {
     }
   }
 
+  /**
+   * Gives the fields of a hash their TTLs, unless the cluster is too old to have any.
+   *
+   * @param {Item[]} items
+   */
+  async readTtls(items) {
+    if (this.found.type !== 'hash' || items.length === 0) {
+      return;
+    }
+    try {
+      const names = items.map((item) => item.name);
+      const [ttls] = await redis([['HTTL', this.found.key, 'FIELDS', String(names.length), ...names]], this.options);
+      items.forEach((item, i) => (item.ttl = Number(ttls[i])));
+    } catch (error) {
+      if (!(error instanceof Error && /feature level|unknown command/.test(error.message))) {
+        throw error;
+      }
+    }
+  }
+
   /** @param {Item} item */
   row(item) {
     const text = item.fields?.slice(0, 20).map(([name, value]) => `${clipped(name, 40)}: ${clipped(value, 100)}`).join(', ');
@@ -181,9 +236,13 @@ export class ObjectView {
     const editor = new Editor(item?.value ?? '', writable);
     editor.area.rows = valued === 'Score' ? 1 : search ? 5 : 9;
     const name = el('input', { name: 'element', autocomplete: 'off' });
+    const ttl = el('input', { name: 'field-ttl', value: secondsLeft(item), inputmode: 'numeric', size: 8 });
     const save = async () => {
       const value = await editor.value();
-      await (item && write ? this.change(item, () => write(this.found.key, { ...item, value })) : this.add({ name: ofText(name.value), value }));
+      const expiry = expiryOptions(ttl, item);
+      await (item && write
+        ? this.change(item, () => write(this.found.key, { ...item, value, expiry }))
+        : this.add({ name: ofText(name.value), value, expiry }));
     };
     const drop = () => item && remove && confirm(`Remove ${clipped(item.name, 200)}?`) &&
       this.attempt('Removed', () => this.change(item, (size) => remove(this.found.key, item, size)));
@@ -196,6 +255,7 @@ export class ObjectView {
       search && el('h3', { class: 'name' }, item ? clipped(item.name, 1000) : `New ${TYPES[this.found.type]?.unit}`),
       !item && named && el('label', {}, named + ' ', name),
       fields ?? editor.root,
+      writable && this.found.type === 'hash' && el('div', { class: 'bar' }, el('label', {}, 'TTL of the field in seconds ', ttl)),
       writable && valued === 'Value' && el('div', { class: 'bar' }, el('label', {}, 'Value from a file ', editor.file)),
       el(
         'div',
@@ -292,10 +352,7 @@ export class ObjectView {
       }
     };
     const expire = async () => {
-      const typed = seconds.value.trim().replace(/^0+/, '');
-      if (!/^\d*$/.test(typed)) {
-        throw new Error('The TTL is a whole number of seconds, or empty for none.');
-      }
+      const typed = typedSeconds(seconds);
       await guarded(typed ? ['EXPIRE', key, typed] : ['PERSIST', key], this.found.revision);
     };
     const drop = () => {

@@ -10,6 +10,8 @@ export const PAGE = 100;
  * @property {string} name a field, member, index or ID
  * @property {string} value
  * @property {number} [rank]
+ * @property {number} [ttl] seconds that a hash's field has left; negative: it has no expiry
+ * @property {string[]} [expiry] the options of `HSETEX` with which it is saved
  * @property {[string, string][]} [fields] of an entry
  */
 
@@ -95,9 +97,11 @@ export const COMMANDS = {
     items: ([cursor, flat]) => scanned(pairs(flat).map(([name, value]) => ({ name, value })), cursor),
     named: 'Field',
     valued: 'Value',
-    add: (key, { name, value }) => ['HSETNX', key, name, value],
+    add: (key, { name, value, expiry }) =>
+      expiry ? ['HSETEX', key, 'FNX', ...expiry, 'FIELDS', '1', name, value] : ['HSETNX', key, name, value],
     read: (key, { name }) => ['HGET', key, name],
-    write: (key, { name, value }) => ['HSET', key, name, value],
+    write: (key, { name, value, expiry }) =>
+      expiry ? ['HSETEX', key, ...expiry, 'FIELDS', '1', name, value] : ['HSET', key, name, value],
     remove: (key, { name }) => ['HDEL', key, name],
   },
   set: {

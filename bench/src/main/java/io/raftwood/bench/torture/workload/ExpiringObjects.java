@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.workload;
 import io.raftwood.bench.history.HistoryRecorder;
 import io.raftwood.bench.history.OperationOutcome;
 import java.util.Collection;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -12,11 +12,14 @@ import java.util.Set;
  * The expiring objects of one client, created one after another. Each must expire atomically, not
  * early, and eventually, unless the client persists or deletes it; what it then creates under that
  * name must stay. No other client changes them, so the client knows which case applies. An expired
- * object is read again at any node, and must not reappear.
+ * object is read again at any node, and must not reappear. In some hashes it is the fields that
+ * expire, and one may have to outlive the others.
  */
 final class ExpiringObjects {
-  /** The initial elements of each object. */
-  static final Set<String> ELEMENTS = Set.of("a", "b");
+  /** The elements that expire. */
+  private static final Set<String> EXPIRING = Set.of("a", "b");
+
+  private static final Set<String> WITH_LASTING = Set.of("a", "b", "lasting");
 
   /** Clocks may be 5 % too fast, and get nearer to the wall clock by 0.5 %. */
   private static final double EARLY = 0.9;
@@ -57,6 +60,19 @@ final class ExpiringObjects {
     this.lifetimeMax = lifetimeMax;
   }
 
+  /** The initial elements of {@code object}. */
+  static Set<String> elements(RedisObject object) {
+    return object.expires() == RedisObject.Expires.SOME_FIELDS ? WITH_LASTING : EXPIRING;
+  }
+
+  /** Reads the whole object, and returns those of its elements that are to expire. */
+  private static Optional<List<String>> left(
+      ObjectOperations reader, int node, RedisObject object) {
+    return reader
+        .look(node, object, elements(object))
+        .map(found -> found.keySet().stream().filter(EXPIRING::contains).toList());
+  }
+
   /** Whether it is time for {@link #make}. */
   boolean none() {
     return present.isEmpty();
@@ -67,8 +83,8 @@ final class ExpiringObjects {
     int millis = 1 + session.random().nextInt(lifetimeMax);
     long start = session.now();
     long earliestEnd = start + (long) (EARLY * millis * NANOS);
-    Life life = new Life(object, earliestEnd, calls.expiry(object, ELEMENTS));
-    OperationOutcome made = calls.make(node, object, ELEMENTS, millis);
+    Life life = new Life(object, earliestEnd, calls.expiry(object, EXPIRING));
+    OperationOutcome made = calls.make(node, object, elements(object), EXPIRING, millis);
     if (made instanceof OperationOutcome.Failed) {
       life.end(made);
     }
@@ -90,22 +106,23 @@ final class ExpiringObjects {
     if (choice < 94) {
       return look(node, life);
     }
-    return choice < 97 ? persist(node, life) : replace(node, life);
+    boolean outlives = life.object().expires() == RedisObject.Expires.SOME_FIELDS;
+    return choice < 97 || outlives ? persist(node, life) : replace(node, life);
   }
 
   private boolean look(int node, Life life) {
-    Optional<Map<String, String>> found = calls.look(node, life.object(), ELEMENTS);
+    Optional<List<String>> found = left(calls, node, life.object());
     if (found.isPresent() && found.get().isEmpty()) {
       expired(life);
       lastExpired = Optional.of(life.object());
-    } else if (found.isPresent() && found.get().size() < ELEMENTS.size()) {
+    } else if (found.isPresent() && found.get().size() < EXPIRING.size()) {
       faults.add(life.object().name() + " has expired in part, there is " + found.get());
     }
     return found.isPresent();
   }
 
   private boolean lookAgain(int node, RedisObject expired) {
-    Optional<Map<String, String>> found = calls.look(node, expired, ELEMENTS);
+    Optional<List<String>> found = left(calls, node, expired);
     if (found.isPresent() && !found.get().isEmpty()) {
       faults.add(expired.name() + " had expired and is back");
     }
@@ -113,12 +130,17 @@ final class ExpiringObjects {
   }
 
   private boolean persist(int node, Life life) {
-    Object reply = session.ask(node, "PERSIST " + life.object().name());
-    return prevented(life, ObjectOperations.count(reply, new OperationOutcome.Absent()));
+    RedisObject object = life.object();
+    Object reply = session.ask(node, object.persist(EXPIRING));
+    return prevented(
+        life,
+        reply.equals(object.expiryReply(EXPIRING, false))
+            ? new OperationOutcome.Absent()
+            : ObjectOperations.expect(reply, object.expiryReply(EXPIRING, true)));
   }
 
   private boolean replace(int node, Life life) {
-    OperationOutcome removed = calls.delete(node, life.object(), ELEMENTS);
+    OperationOutcome removed = calls.delete(node, life.object(), EXPIRING);
     return prevented(life, removed) && calls.add(node, life.object(), "a");
   }
 
@@ -155,7 +177,7 @@ final class ExpiringObjects {
   boolean isOver(ObjectOperations last) {
     return session.now() > lastEnd
         && present
-            .map(life -> last.look(0, life.object(), ELEMENTS).filter(Map::isEmpty).isPresent())
+            .map(life -> left(last, 0, life.object()).filter(List::isEmpty).isPresent())
             .orElse(true);
   }
 

@@ -133,8 +133,16 @@ final class ObjectOperations {
     return outcome;
   }
 
-  /** Creates an object under an unused name, to expire after {@code millis}. */
-  OperationOutcome make(int node, RedisObject object, Collection<String> elements, int millis) {
+  /**
+   * Creates an object under an unused name. It, or the fields {@code expiring}, expire after {@code
+   * millis}.
+   */
+  OperationOutcome make(
+      int node,
+      RedisObject object,
+      Collection<String> elements,
+      Collection<String> expiring,
+      int millis) {
     List<HistoryRecorder.Invocation> additions = new ArrayList<>();
     List<String> calls = new ArrayList<>();
     for (String element : elements) {
@@ -142,9 +150,11 @@ final class ObjectOperations {
       additions.add(invoke(object, element, new Action.Insert(value)));
       calls.add(object.add(element, value));
     }
-    calls.add("PEXPIRE " + object.name() + " " + millis);
+    List<Object> expected = new ArrayList<>(Collections.nCopies(calls.size(), 1L));
+    calls.add(object.expire(expiring, millis));
+    expected.add(object.expiryReply(expiring, true));
     Object reply = session.transaction(node, calls);
-    OperationOutcome outcome = expect(reply, Collections.nCopies(calls.size(), 1L));
+    OperationOutcome outcome = expect(reply, expected);
     additions.forEach(addition -> addition.complete(outcome));
     return outcome;
   }

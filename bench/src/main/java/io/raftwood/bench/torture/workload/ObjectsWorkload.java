@@ -21,6 +21,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class ObjectsWorkload implements Workload {
   private static final Set<String> SHARED = Set.of("a", "b", "c", "d");
+  private static final List<RedisObject.Expires> EXPIRIES =
+      List.of(
+          RedisObject.Expires.KEY,
+          RedisObject.Expires.KEY,
+          RedisObject.Expires.ALL_FIELDS,
+          RedisObject.Expires.SOME_FIELDS);
   private static final int LIFETIME_MAX = 2000;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -141,8 +147,13 @@ public final class ObjectsWorkload implements Workload {
     }
 
     private boolean makeExpiring(int node, RedisObject.Kind kind) {
-      RedisObject object = new RedisObject(kind, "expiring:" + nextName());
-      elements.put(object, ExpiringObjects.ELEMENTS);
+      RedisObject.Expires expires = EXPIRIES.get(session.random().nextInt(EXPIRIES.size()));
+      RedisObject object =
+          new RedisObject(
+              expires == RedisObject.Expires.KEY ? kind : RedisObject.Kind.HASH,
+              "expiring:" + nextName(),
+              expires);
+      elements.put(object, ExpiringObjects.elements(object));
       return expiring.make(node, object);
     }
 

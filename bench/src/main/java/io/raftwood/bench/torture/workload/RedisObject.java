@@ -1,12 +1,25 @@
 package io.raftwood.bench.torture.workload;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A Redis hash, set or sorted set, and the commands for it. */
-record RedisObject(Kind kind, String name) {
+record RedisObject(Kind kind, String name, Expires expires) {
+  RedisObject(Kind kind, String name) {
+    this(kind, name, Expires.KEY);
+  }
+
+  /** What gets an expiry, if anything does. Only a hash has a choice. */
+  enum Expires {
+    KEY,
+    ALL_FIELDS,
+    SOME_FIELDS
+  }
+
   /** The value that stands for any member of a set. */
   private static final String MEMBER = "member";
 
@@ -64,6 +77,30 @@ record RedisObject(Kind kind, String name) {
       return number == 1 ? Optional.of(MEMBER) : Optional.empty();
     }
     return reply instanceof String value ? Optional.of(value) : Optional.empty();
+  }
+
+  /** Sets the expiry of the key, or that of {@code fields}. */
+  String expire(Collection<String> fields, int millis) {
+    return ofExpiry("PEXPIRE " + name + " " + millis, fields);
+  }
+
+  /** Undoes {@link #expire}. */
+  String persist(Collection<String> fields) {
+    return ofExpiry("PERSIST " + name, fields);
+  }
+
+  private String ofExpiry(String ofKey, Collection<String> fields) {
+    return expires == Expires.KEY
+        ? ofKey
+        : "H%s FIELDS %d %s".formatted(ofKey, fields.size(), String.join(" ", fields));
+  }
+
+  /** The reply to {@link #expire} and {@link #persist}, if their target {@code exists} or not. */
+  Object expiryReply(Collection<String> fields, boolean exists) {
+    if (expires == Expires.KEY) {
+      return exists ? 1L : 0L;
+    }
+    return Collections.nCopies(fields.size(), exists ? 1L : -2L);
   }
 
   /** Asks for all elements. */

@@ -31,6 +31,7 @@ class ObjectsWorkloadTest {
     "EXPIRES_NEVER, 40, VIOLATION",
     "EXPIRES_EARLY, 60000, has expired too early",
     "EXPIRES_IN_PART, 40, has expired in part",
+    "EXPIRES_OTHER_FIELDS, 1, VIOLATION",
     "COMES_BACK, 1, had expired and is back",
     "EXPIRES_NEVERTHELESS, 500, VIOLATION"
   })

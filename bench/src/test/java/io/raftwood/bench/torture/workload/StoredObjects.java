@@ -39,6 +39,8 @@ final class StoredObjects {
     EXPIRES_NEVER,
     EXPIRES_EARLY,
     EXPIRES_IN_PART,
+    /** Fields that expire take the others with them. */
+    EXPIRES_OTHER_FIELDS,
     /** What has expired is missing for one call only. */
     COMES_BACK,
     /** What was to expire does so, although it was to stay, or was removed and made anew. */
@@ -112,6 +114,7 @@ final class StoredObjects {
                   : add(object, arguments[3], arguments[2], false);
           case "HDEL", "SREM", "ZREM" -> number(object.remove(arguments[2]) != null);
           case "PEXPIRE", "PERSIST", "DEL" -> ofTheWhole(arguments, object);
+          case "HPEXPIRE", "HPERSIST" -> ofBothFields(arguments, object);
           default -> read(arguments, object);
         };
     if (object.isEmpty()) {
@@ -147,9 +150,15 @@ final class StoredObjects {
     };
   }
 
+  private String ofBothFields(String[] arguments, Map<String, String> object) {
+    String code = object.containsKey("a") ? ":1\r\n" : ":-2\r\n";
+    ofTheWhole(arguments, object);
+    return list(List.of(code, code));
+  }
+
   private String ofTheWhole(String[] arguments, Map<String, String> object) {
     boolean there = !object.isEmpty();
-    if (arguments[0].equals("PEXPIRE")) {
+    if (arguments[0].endsWith("PEXPIRE")) {
       long millis = defect == Defect.EXPIRES_EARLY ? 0 : Long.parseLong(arguments[2]);
       ends.put(arguments[1], System.nanoTime() + millis * 1_000_000);
       return number(there);
@@ -173,6 +182,8 @@ final class StoredObjects {
       objects.getOrDefault(name, new TreeMap<>()).remove("b");
     } else if (defect == Defect.COMES_BACK && objects.containsKey(name)) {
       hidden.put(name, objects.remove(name));
+    } else if (defect != Defect.EXPIRES_OTHER_FIELDS && objects.containsKey(name)) {
+      objects.get(name).keySet().removeAll(List.of("a", "b"));
     } else {
       objects.remove(name);
     }

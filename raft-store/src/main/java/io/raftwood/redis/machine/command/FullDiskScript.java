@@ -25,7 +25,8 @@ final class FullDiskScript {
   private static final Set<String> RECORDING =
       Set.of(
           ("set setex psetex setnx incr incrby decr decrby hset hmset hsetnx hincrby sadd zadd"
-                  + " zincrby lpush rpush xadd expire pexpire expireat pexpireat persist")
+                  + " zincrby lpush rpush xadd expire pexpire expireat pexpireat persist"
+                  + " hsetex hexpire hpexpire hexpireat hpexpireat hpersist")
               .split(" "));
 
   private final CommandContext context;
