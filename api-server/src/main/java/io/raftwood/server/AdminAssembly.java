@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -38,7 +39,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Assembles what operators see of a node: its {@link NodeAdmin}, readiness and metrics. */
-record AdminAssembly(ServerConfig config, NodeReplication node, RequestRouter router) {
+record AdminAssembly(
+    ServerConfig config, NodeReplication node, RequestRouter router, GuardClient guard) {
   NodeAdmin admin(ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms) {
     String self = config.node().name();
     NodeMembership membership = node.membership;
@@ -83,7 +85,7 @@ record AdminAssembly(ServerConfig config, NodeReplication node, RequestRouter ro
     return new NodeAdmin.Operations(
         membership.changes(),
         membership.growth(
-            node.levels::level, node.disk::spareBytes, node.longQueries, node.registry),
+            node.levels::level, guard, node.disk::spareBytes, node.longQueries, node.registry),
         new SnapshotRequests(node.cluster, node.runtime.transport()),
         controls,
         new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),

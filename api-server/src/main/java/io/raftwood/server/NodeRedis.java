@@ -112,7 +112,7 @@ final class NodeRedis {
                 config.redis().crossGroupWrites(),
                 config.redis().workMax(),
                 node.levels::level),
-            node.cluster.crossings()::count);
+            node.cluster.crossings());
     return new WithBlocking(
         new LeaderRedisStore(routed, node.cluster, node.replicas), Optional.of(blocking));
   }

@@ -1,10 +1,12 @@
 package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
@@ -12,6 +14,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.LocalReplicas;
@@ -86,7 +89,7 @@ final class NodeReplication implements AutoCloseable {
     subscriptions = new NodeSubscriptions(self, cluster, board);
     machines =
         new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
-            .counting(cluster.crossings(), self, board::leaderOf);
+            .counting(cluster.crossings(), this::leads);
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
     disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
     replicas =
@@ -142,6 +145,24 @@ final class NodeReplication implements AutoCloseable {
     new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, levels, strict)
         .start(membership, runtime.ticker());
     return router;
+  }
+
+  private boolean leads(String group) {
+    return replicas.replica(group).filter(JRaftGroup::leads).isPresent();
+  }
+
+  /** Keeps the split guard told of this node's requests. */
+  GuardClient guard(RequestRouter router) {
+    GuardClient guard =
+        new GuardClient(
+            cluster.crossings(),
+            new GuardRoute(router, runtime.peerThreads()),
+            levels::level,
+            System::nanoTime);
+    membership.alsoTick(guard::tick);
+    runtime.serve(
+        PeerMessageKind.GUARD_FLUSH, request -> guard.flush().thenApply(done -> Bytes.EMPTY));
+    return guard;
   }
 
   /** Ends the background tasks, which would otherwise start replicas again. */

@@ -11,6 +11,7 @@ import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.raft.Deadline;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
@@ -68,6 +69,7 @@ public final class ServerNode implements AutoCloseable {
 
   private final NodeReplication node;
   private final WarmUp warmUp;
+  private final GuardClient guard;
   private final LeadershipHandover handover;
   private final NodeFeeds feeds;
   private final BackupViews backups;
@@ -93,7 +95,8 @@ public final class ServerNode implements AutoCloseable {
     feeds =
         NodeFeeds.start(
             config, node.cluster, node.board, node.runtime, node.replicas, node.longQueries);
-    AdminAssembly assembly = new AdminAssembly(config, node, router);
+    guard = node.guard(router);
+    AdminAssembly assembly = new AdminAssembly(config, node, router, guard);
     assembly.registerMetrics(feeds);
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
@@ -155,6 +158,8 @@ public final class ServerNode implements AutoCloseable {
   /** Sends clients and leadership elsewhere, while the node still serves. Blocks. */
   void drain() {
     Deadline last = Deadline.after(HANDOVER_TIME.plus(drainDelay));
+    // A request of the last moment must not be forgotten.
+    Deadline.after(GuardRoute.TIMEOUT).await(guard.reportNews()::isDone);
     handover.awaitSuccessors(!warmUp.isInProgress());
     Deadline delay = Deadline.after(drainDelay);
     http.failReadiness();

@@ -34,6 +34,8 @@ public enum PeerMessageKind {
   COPY_REPORT(24),
   /** The sizes of the receiver's replicas, and its atomic requests across some cuts. */
   USAGE(33),
+  /** The receiver is to store its counts of atomic requests in the split guard now. */
+  GUARD_FLUSH(35),
   /** The history of metrics that the receiver keeps. */
   SAMPLES(30),
   /** The waits of blocked clients for a group's leader, and its wakes. */

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  *
  * <p>Commands of a group are applied in the order in which they were added. Those that share a log
  * position are applied as one, and fail together if no reply arrives. Nothing is promised between
- * groups, nor between commands and queries.
+ * groups (but see {@link #orderNext}), nor between commands and queries.
  *
  * <p>Not thread-safe. Futures complete and fail as those of {@link GroupClient}.
  */
@@ -23,6 +23,13 @@ public interface Bundle {
    */
   CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Command command, RequestOptions options);
+
+  /**
+   * Says whether the next command has to take effect after those added so far, except for those of
+   * an equal {@code kind}. If one of them goes to another group, it fails with {@code
+   * SlotsMovedException}, and so do all later commands.
+   */
+  default void orderNext(Optional<Object> kind) {}
 
   /**
    * Adds a query. It fails with {@link OverloadedException} if earlier replies leave no space for

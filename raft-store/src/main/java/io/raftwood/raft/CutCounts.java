@@ -45,17 +45,20 @@ public record CutCounts(Kind kind, List<Run> runs) {
     public static final Layout<Kind> LAYOUT =
         f ->
             new Kind(
-                f.text(Kind::command),
-                f.u16(Kind::databases),
-                f.oneOf(Kind::rule, List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS)));
+                f.text(Kind::command), f.u16(Kind::databases), f.oneOf(Kind::rule, SlotSpan.RULES));
 
-    private static final int ALL_DATABASES = 0xffff;
+    public static final int ALL_DATABASES = 0xffff;
 
     /** This kind if {@code known} has room for it, else a wider one that prevents no less. */
     public Kind among(Set<Kind> known) {
       return known.size() < MAX || known.contains(this)
           ? this
           : new Kind("other", Integer.bitCount(databases) > 1 ? ALL_DATABASES : databases, rule);
+    }
+
+    /** Whether these are the counts that hold under {@code current}. */
+    public boolean isUnder(SlotRule current) {
+      return rule.hashTags() == current.hashTags();
     }
 
     /** The databases, ascending. */

@@ -3,19 +3,24 @@ package io.raftwood.raft;
 import java.util.Arrays;
 import java.util.List;
 
-/** The lowest and highest slot of a request's keys, under each rule. For one thread. */
+/**
+ * A request's databases, and the lowest and highest slot of its keys with and without hash tags.
+ * Pins are left out, since they can be removed. For one thread.
+ */
 public final class SlotSpan {
   static final List<SlotRule> RULES = List.of(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS);
 
   private final int[] lowest = new int[RULES.size()];
   private final int[] highest = new int[RULES.size()];
+  private int databases;
 
   public SlotSpan() {
     Arrays.fill(lowest, Slot.COUNT);
   }
 
-  /** Extends the span to include {@code key}. */
-  public void add(RoutingKey key) {
+  /** Extends the span to include {@code key} of {@code database}. */
+  public void add(int database, RoutingKey key) {
+    databases |= 1 << database;
     for (int i = 0; i < lowest.length; i++) {
       int slot = key.placement(RULES.get(i));
       lowest[i] = Math.min(lowest[i], slot);
@@ -23,9 +28,19 @@ public final class SlotSpan {
     }
   }
 
-  /** Whether a cut could separate the keys under some rule. */
-  public boolean canBeCut() {
-    return RULES.stream().anyMatch(rule -> lowest(rule) < highest(rule));
+  /** Extends the span to every key of {@code database}. */
+  public void addWhole(int database) {
+    add(database, rule -> 0);
+    add(database, rule -> Slot.COUNT - 1);
+  }
+
+  /** Whether a cut or a pin could separate the keys. */
+  boolean canBeParted(SlotRule rule) {
+    return lowest(rule) < highest(rule) || Integer.bitCount(databases) > 1;
+  }
+
+  int databases() {
+    return databases;
   }
 
   int lowest(SlotRule rule) {

@@ -187,7 +187,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     SlotSpan span = new SlotSpan();
     for (Supplier<Optional<String>> owner : owners) {
       if (owner instanceof Owner ofKey) {
-        span.add(ofKey.key());
+        span.add(0, ofKey.key());
       }
     }
     locator.together(command, span);

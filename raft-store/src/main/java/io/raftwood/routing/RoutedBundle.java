@@ -18,6 +18,7 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +53,15 @@ final class RoutedBundle implements Bundle {
   private boolean atomic;
   private boolean sent;
   private boolean counted;
+  private Optional<Object> nextKind = Optional.empty();
+
+  /** By group, the kind that all its commands have, if there is one; see {@link #orderNext}. */
+  private final Map<String, Optional<Object>> kinds = new HashMap<>();
 
   /** Why a split has made an atomic bundle fail; shared with the bundles that repeat it. */
   private final AtomicReference<String> parted;
 
-  /** Whether a command could not follow a split: none that was added later may overtake it. */
+  /** Whether a command was left out: none that was added later may overtake it. */
   private boolean stopped;
 
   /** The fields that all queries of one message share. */
@@ -66,6 +71,7 @@ final class RoutedBundle implements Bundle {
   private record Asked<T>(
       Supplier<Optional<String>> owner,
       T what,
+      Optional<Object> kind,
       RequestOptions options,
       CompletableFuture<Replicated<Bytes>> reply) {}
 
@@ -84,7 +90,9 @@ final class RoutedBundle implements Bundle {
   @Override
   public CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Command command, RequestOptions options) {
-    Asked<Command> asked = new Asked<>(owner, command, options.alone(), new CompletableFuture<>());
+    Asked<Command> asked =
+        new Asked<>(owner, command, nextKind, options.alone(), new CompletableFuture<>());
+    nextKind = Optional.empty();
     gatherCommand(asked);
     return asked.reply();
   }
@@ -92,19 +100,33 @@ final class RoutedBundle implements Bundle {
   @Override
   public CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
-    Asked<Query> asked = new Asked<>(owner, query, options.alone(), new CompletableFuture<>());
+    Asked<Query> asked =
+        new Asked<>(owner, query, Optional.empty(), options.alone(), new CompletableFuture<>());
     gatherQuery(asked);
     return asked.reply();
   }
 
+  @Override
+  public void orderNext(Optional<Object> kind) {
+    nextKind = kind;
+  }
+
+  private boolean couldOvertake(String group, Optional<Object> kind) {
+    return kind.isPresent()
+        && kinds.entrySet().stream()
+            .anyMatch(other -> !other.getKey().equals(group) && !other.getValue().equals(kind));
+  }
+
   private void gatherCommand(Asked<Command> asked) {
     Optional<String> group = stopped ? Optional.empty() : groupOf(asked);
-    stopped = group.isEmpty();
+    stopped = group.isEmpty() || couldOvertake(group.get(), asked.kind());
     if (stopped) {
       asked.reply().completeExceptionally(new SlotsMovedException("an earlier command's group"));
     } else {
       commands.computeIfAbsent(group.get(), key -> new ArrayList<>()).add(asked);
       inOrder.add(asked);
+      kinds.merge(
+          group.get(), asked.kind(), (one, next) -> one.equals(next) ? one : Optional.empty());
     }
   }
 

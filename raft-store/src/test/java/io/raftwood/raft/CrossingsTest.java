@@ -3,23 +3,23 @@ package io.raftwood.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import java.time.Duration;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CrossingsTest {
   private SlotRule rule = SlotRule.WHOLE_NAME;
-  private long nanos = -1;
-  private final Crossings crossings = new Crossings(() -> rule, () -> nanos);
+
+  private final Crossings crossings = new Crossings(() -> rule);
 
   @Test
-  void aRequestCountsForTheCutsBetweenItsKeysForADay() {
+  void aRequestCountsForTheCutsBetweenItsKeysUntilItIsTaken() {
     count("mset", "c", "a");
-    nanos += Duration.ofDays(1).toNanos();
-    assertThat(IntStream.range(0, Slot.COUNT).filter(cut -> !crossings.across(cut).isEmpty()))
+
+    assertThat(IntStream.range(1, Slot.COUNT).filter(cut -> !crossings.across(cut).isEmpty()))
         .containsExactly(98, 99);
-    nanos += Duration.ofHours(6).toNanos();
+    assertThat(crossings.take()).hasSize(2);
     assertThat(crossings.across(98)).isEmpty();
     assertThat(crossings.total()).isOne();
   }
@@ -29,15 +29,14 @@ class CrossingsTest {
     count("mset", "{zz}1", "zz");
     count("rename", "a", "zz");
     count("rename", "b", "zz");
-    assertThat(Crossings.refusal(512, crossings.across(512)))
-        .contains("slot 512", "rename (2), mset (1).", "hash tag", "--force");
+    assertThat(crossings.across(512)).isEqualTo(Map.of("rename", 2L, "mset", 1L));
     rule = SlotRule.HASH_TAGS;
     assertThat(crossings.across(512)).containsOnlyKeys("rename");
   }
 
   private void count(String command, String... keys) {
     SlotSpan span = new SlotSpan();
-    Stream.of(keys).map(Bytes::utf8).map(RoutingKey::of).forEach(span::add);
+    Stream.of(keys).map(Bytes::utf8).map(RoutingKey::of).forEach(key -> span.add(0, key));
     crossings.count(command, span);
   }
 }

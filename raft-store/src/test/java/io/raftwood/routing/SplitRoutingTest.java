@@ -15,6 +15,7 @@ import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -99,6 +100,30 @@ class SplitRoutingTest {
     assertThat(bundle.split()).isEmpty();
     send(900, 901).forEach(CompletableFuture::join);
     assertThat(network.counted).containsExactly("/batch");
+  }
+
+  @Test
+  void aWakingCommandIsLeftOutIfASplitWouldLetItOvertake() {
+    var before = write(900, options());
+    bundle.orderNext(Optional.of("publish"));
+    List<CompletableFuture<Replicated<Bytes>>> later = send(3, 901);
+    before.join();
+    later.forEach(
+        reply -> assertThatThrownBy(reply::join).hasCauseInstanceOf(SlotsMovedException.class));
+    assertThat(applied).containsExactly("data-1 900");
+  }
+
+  @Test
+  void wakingCommandsOfOneKindAndLaterPlainOnesStayParallel() {
+    network.slotEpoch = 1;
+    List<CompletableFuture<Replicated<Bytes>>> replies = new ArrayList<>();
+    for (int slot : List.of(900, 3, 901)) {
+      bundle.orderNext(Optional.of("zadd"));
+      replies.add(write(slot, options()));
+    }
+    replies.addAll(send(4));
+    replies.forEach(CompletableFuture::join);
+    assertThat(applied).containsExactly("data-1 900", "data-1 901", "data-0 3", "data-0 4");
   }
 
   @Test

@@ -43,6 +43,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new LevelCommand())
         .addSubcommand(new TimeCommand(streams))
         .addSubcommand(new AdminCacheCommand(streams))
+        .addSubcommand(new GuardCommand())
         .addSubcommand(new HashTagsCommand())
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())

@@ -13,6 +13,7 @@ import io.raftwood.server.http.admin.CacheResetHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
 import io.raftwood.server.http.admin.GrowthHandler;
+import io.raftwood.server.http.admin.GuardHandler;
 import io.raftwood.server.http.admin.HashTagsHandler;
 import io.raftwood.server.http.admin.HealthHandler;
 import io.raftwood.server.http.admin.HistoryHandler;
@@ -135,6 +136,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new AdminHandler(admin).routes(),
         new LevelHandler(admin.levels()).routes(),
         new HashTagsHandler(admin).routes(),
+        new GuardHandler(admin).routes(),
         new TimeHandler(admin.time()).routes(),
         new CacheResetHandler(admin.cache()).routes(),
         new PlacementHandler(admin).routes(),

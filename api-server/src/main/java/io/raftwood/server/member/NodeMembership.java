@@ -28,6 +28,7 @@ import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.GrowthExecutor;
 import io.raftwood.membership.placement.GrowthRequests;
+import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.membership.placement.LeaderPreference;
 import io.raftwood.membership.placement.LeadershipRequests;
@@ -152,9 +153,13 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Has this node take part in growth; to be called before the runtime starts. */
   public GrowthAdmin growth(
-      IntSupplier level, LongSupplier spareBytes, Executor planning, PrometheusRegistry registry) {
+      IntSupplier level,
+      GuardClient guard,
+      LongSupplier spareBytes,
+      Executor planning,
+      PrometheusRegistry registry) {
     LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get(), spareBytes);
-    Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, planning);
+    Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, guard, planning);
     GrowthExecutor executor =
         new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);
     runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));

@@ -4,6 +4,7 @@ import io.raftwood.backup.Archive;
 import io.raftwood.backup.RestoreMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
+import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
@@ -11,7 +12,6 @@ import io.raftwood.kv.machine.RecordMover;
 import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.kv.machine.Sweeper;
 import io.raftwood.raft.Crossings;
-import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.RowSweep;
@@ -23,9 +23,7 @@ import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -35,13 +33,13 @@ import java.util.function.Predicate;
  * @param trees counts tree operations
  * @param expiredKeys counts the expired keys that are purged
  * @param isGone whether a node's subscriptions are to be dropped
- * @param scripts is told, by group, the slots that scripts use
+ * @param redis makes the Redis state machine of a group
  */
 public record GroupMachines(
     TreeMetrics trees,
     LongAdder expiredKeys,
     Predicate<Holder> isGone,
-    Function<String, BiConsumer<String, SlotSpan>> scripts) {
+    Function<String, RedisMachine> redis) {
   /** The backup formats of the data in data groups. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
@@ -49,30 +47,34 @@ public record GroupMachines(
 
   /** With a new count of expired keys. */
   public GroupMachines(TreeMetrics trees, Predicate<Holder> isGone) {
-    this(trees, new LongAdder(), isGone, group -> (name, span) -> {});
+    this(trees, new LongAdder(), isGone, group -> new RedisMachine());
   }
 
-  /** A copy that counts scripts only in groups that {@code self} leads: all replicas run them. */
-  public GroupMachines counting(
-      Crossings crossings, String self, Function<String, Optional<String>> leaderOf) {
+  /**
+   * A copy that counts the keys of scripts. One in the log counts only where this node {@code
+   * leads}: every replica runs it, and again after a restart.
+   */
+  public GroupMachines counting(Crossings crossings, Predicate<String> leads) {
     return new GroupMachines(
         trees,
         expiredKeys,
         isGone,
         group ->
-            (name, span) -> {
-              if (span.canBeCut() && leaderOf.apply(group).orElse(self).equals(self)) {
-                crossings.count(name, span);
-              }
-            });
+            new RedisMachine(
+                (name, span) -> {
+                  if (leads.test(group)) {
+                    crossings.count(name, span);
+                  }
+                },
+                crossings::count));
   }
 
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
-        ? List.of(new ClusterMachine())
+        ? List.of(new ClusterMachine(), new GuardMachine())
         : List.of(
             new KvMachine(expiredKeys::increment),
-            new RedisMachine(scripts.apply(group)),
+            redis.apply(group),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
             new SweepMachine(TRIMS),
@@ -83,6 +85,7 @@ public record GroupMachines(
   public static List<Machine> ofAllFamilies() {
     return List.of(
         new ClusterMachine(),
+        new GuardMachine(),
         new KvMachine(),
         new RedisMachine(),
         new SubscriptionMachine(),

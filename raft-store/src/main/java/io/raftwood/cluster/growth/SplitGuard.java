@@ -28,6 +28,14 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
     counts = List.copyOf(counts);
   }
 
+  /** A copy that may lack requests, for {@code reason}. */
+  public SplitGuard lacking(String reason) {
+    return new SplitGuard(
+        counts,
+        observed,
+        Optional.of("the split guard may be incomplete, because " + reason + ": try again"));
+  }
+
   /**
    * The requests that would fail if {@code group} were split at {@code cut}.
    *
@@ -68,7 +76,7 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
 
   private List<SeenRequest> select(SlotRule rule, ToLongFunction<CutCounts> count) {
     return counts.stream()
-        .filter(seen -> seen.kind().rule().hashTags() == rule.hashTags())
+        .filter(seen -> seen.kind().isUnder(rule))
         .map(
             seen ->
                 new SeenRequest(
@@ -84,9 +92,9 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
     }
     String time = observed.toDays() >= 2 ? observed.toDays() + " days" : observed.toHours() + " h";
     return Optional.of(
-        ("the split guard has recorded requests for %s, not %d days (the cluster is new or was"
-                + " upgraded, or the guard was cleared): a split may break jobs that have not run"
-                + " in that time")
+        ("the split guard has recorded requests for %s, not %d days (it starts at feature"
+                + " level 7, and again when it is cleared): a split may break jobs that have not"
+                + " run in that time")
             .formatted(observed.toHours() == 0 ? "less than an hour" : time, WINDOW.toDays()));
   }
 }

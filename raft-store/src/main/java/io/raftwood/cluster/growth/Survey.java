@@ -7,6 +7,7 @@ import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,45 @@ public record Survey(
                 .formatted(cut, SeenRequest.describe(broken)));
   }
 
+  /** Why the pins must not become those of {@code next}, unless that is forced. */
+  public Optional<String> ruleObstacle(SlotRule next) {
+    if (map.dataGroups().size() == 1) {
+      return Optional.empty();
+    }
+    SlotRule now = map.sharding().rule();
+    for (GroupRecord group : map.dataGroups()) {
+      List<SeenRequest> broken =
+          group.firstSlot() == 0
+              ? List.of()
+              : guard.brokenAt(SlotRange.ALL, group.firstSlot(), next, next::pinOf).stream()
+                  .filter(
+                      seen ->
+                          seen.databases().stream()
+                              .anyMatch(n -> !home(now, n).equals(home(next, n))))
+                  .toList();
+      if (!broken.isEmpty()) {
+        return Optional.of(
+            "the change would break requests whose keys could then be in several groups: "
+                + SeenRequest.describe(broken)
+                + ". Stop sending them and run 'raftwood admin guard clear', or use --force");
+      }
+    }
+    return guard.failure();
+  }
+
+  /** The slots of the groups that can have keys of {@code database}. */
+  private SlotRange home(SlotRule rule, int database) {
+    return rule.pinOf(database).stream().mapToObj(this::groupAt).findAny().orElse(SlotRange.ALL);
+  }
+
+  private SlotRange groupAt(int slot) {
+    return map.dataGroups().stream()
+        .map(GroupRecord::slots)
+        .filter(slots -> slots.contains(slot))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** The requests that were seen, and that a split at {@code cut} would break. */
   public List<SeenRequest> brokenAt(int cut) {
     return brokenAt(cut, map.sharding().rule()::pinOf);
@@ -156,14 +196,9 @@ public record Survey(
 
   /** The same if the databases were pinned to the slots that {@code pins} gives. */
   public List<SeenRequest> brokenAt(int cut, IntFunction<OptionalInt> pins) {
-    SlotRange group =
-        map.dataGroups().stream()
-            .map(GroupRecord::slots)
-            .filter(slots -> slots.contains(cut))
-            .findFirst()
-            .orElseThrow();
+
     List<SeenRequest> broken =
-        new ArrayList<>(guard.brokenAt(group, cut, map.sharding().rule(), pins));
+        new ArrayList<>(guard.brokenAt(groupAt(cut), cut, map.sharding().rule(), pins));
     Map<String, Long> counts = new TreeMap<>();
     nodes.values().stream()
         .flatMap(node -> node.crossings().stream())

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class ClusterDirectory {
   private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
-  private final Crossings crossings = new Crossings(this::rule, System::nanoTime);
+  private final Crossings crossings = new Crossings(this::rule);
   private volatile boolean ruleExpected;
   private volatile Index index = new Index(Optional.empty(), 0);
 

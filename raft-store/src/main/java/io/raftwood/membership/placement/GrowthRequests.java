@@ -12,10 +12,12 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.GrowthPlanner;
 import io.raftwood.cluster.growth.Survey;
+import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -70,6 +72,31 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
   @Override
   public CompletableFuture<Survey> cancel(Deadline deadline) {
     return make(this::planCancel, deadline, REPETITIONS_MAX);
+  }
+
+  @Override
+  public CompletableFuture<Survey> guard() {
+    return guardedMap().thenCompose(surveyor::survey);
+  }
+
+  /** The nodes report first; otherwise their earlier counts would arrive after the clearing. */
+  @Override
+  public CompletableFuture<Survey> clearGuard(OptionalInt database) {
+    int databases = database.isPresent() ? 1 << database.getAsInt() : CutCounts.Kind.ALL_DATABASES;
+    return guardedMap()
+        .thenCompose(surveyor::flushGuard)
+        .thenCompose(all -> surveyor.guard().clear(databases))
+        .thenCompose(done -> look());
+  }
+
+  private CompletableFuture<ClusterMap> guardedMap() {
+    return surveyor.storesGuard()
+        ? CompletableFuture.completedFuture(null).thenApply(now -> map())
+        : CompletableFuture.failedFuture(
+            new PlanRefusedException(
+                "the split guard is stored from feature level "
+                    + GuardMachine.LEVEL
+                    + " on: upgrade all nodes, then use admin level raise"));
   }
 
   private CompletableFuture<Planned> planGrowth(ClusterMap map, OptionalInt groups, boolean force) {

@@ -7,7 +7,9 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
+import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
@@ -30,10 +32,15 @@ import java.util.function.IntSupplier;
  * sends nothing. Thread-safe; nothing blocks.
  *
  * @param level the cluster's feature level
+ * @param guard used from its feature level on; below it, each node reports its own counts
  * @param executor where surveys complete: planning is too much work for a network thread
  */
 public record Surveyor(
-    GroupObserver groups, PeerTransport transport, IntSupplier level, Executor executor) {
+    GroupObserver groups,
+    PeerTransport transport,
+    IntSupplier level,
+    GuardClient guard,
+    Executor executor) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Layout<Integer> CUT = f -> f.count(Integer::longValue, 1, Slot.COUNT - 1);
   private static final Layout<List<Integer>> CUTS =
@@ -53,7 +60,10 @@ public record Surveyor(
 
   CompletableFuture<Survey> survey(ClusterMap map, List<Integer> cuts) {
     Set<String> asked = level.getAsInt() < Ownership.LEVEL ? Set.of() : groups.live(map);
-    Bytes request = CUTS.encode(cuts);
+    boolean stored = storesGuard();
+    CompletableFuture<SplitGuard> seen =
+        stored ? currentGuard(map) : CompletableFuture.completedFuture(SplitGuard.EMPTY);
+    Bytes request = CUTS.encode(stored ? List.of() : cuts);
     Map<String, NodeUsage> nodes = new ConcurrentHashMap<>();
     CompletableFuture<?>[] calls =
         map.nodes().stream()
@@ -67,10 +77,41 @@ public record Surveyor(
             .toArray(CompletableFuture<?>[]::new);
     // A node that fails to respond is missing from the survey.
     return CompletableFuture.allOf(calls)
-        .handleAsync((done, failure) -> observed(map, nodes), executor);
+        .exceptionally(failure -> null)
+        .thenCombineAsync(seen, (done, known) -> observed(map, nodes, known), executor);
   }
 
-  private Survey observed(ClusterMap map, Map<String, NodeUsage> nodes) {
+  /** Whether the feature level lets the meta group store the split guard. */
+  boolean storesGuard() {
+    return level.getAsInt() >= GuardMachine.LEVEL;
+  }
+
+  /** Has all live nodes store their counts in the split guard; tells whether all did. */
+  CompletableFuture<Boolean> flushGuard(ClusterMap map) {
+    Set<String> live = groups.live(map);
+    return CompletableFuture.allOf(
+            map.nodes().stream()
+                .filter(node -> live.contains(node.name()))
+                .map(
+                    node ->
+                        transport.call(
+                            node.raft(), PeerMessageKind.GUARD_FLUSH, Bytes.EMPTY, TIMEOUT))
+                .toArray(CompletableFuture<?>[]::new))
+        .handle((done, failure) -> failure == null);
+  }
+
+  private CompletableFuture<SplitGuard> currentGuard(ClusterMap map) {
+    return flushGuard(map)
+        .thenCompose(
+            all ->
+                guard
+                    .read()
+                    .thenApply(
+                        read -> all ? read : read.lacking("a node has not reported its requests")))
+        .exceptionally(failure -> SplitGuard.EMPTY.lacking("the meta group does not respond"));
+  }
+
+  private Survey observed(ClusterMap map, Map<String, NodeUsage> nodes, SplitGuard seen) {
     Map<String, String> leaders = new HashMap<>();
     Set<String> placed = new HashSet<>();
     for (GroupRecord group : map.dataGroups()) {
@@ -79,6 +120,6 @@ public record Surveyor(
         placed.add(group.name());
       }
     }
-    return new Survey(map, nodes, leaders, placed);
+    return new Survey(map, nodes, leaders, placed, seen);
   }
 }

@@ -67,7 +67,7 @@ final class TransactionRun {
     this.budget = start.budget();
     this.ownership = start.ownership();
     this.revision = start.revision();
-    this.queryClock = new QueryClock(clockMillis, QueryClock.APPLIED_ONLY);
+    this.queryClock = QueryClock.ofEntry(clockMillis);
   }
 
   /** Sets the clock for expiry checks, for a transaction that is not in the log. */

@@ -63,8 +63,7 @@ public record ApplyContext(
 
   /** For a query on the state with this command's changes so far. */
   public QueryContext asQuery() {
-    return new QueryContext(
-        batch, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY), level, ownership);
+    return new QueryContext(batch, QueryClock.ofEntry(clockMillis), level, ownership);
   }
 
   /** For a group without watchers. */

@@ -20,6 +20,7 @@ public final class QueryClock {
   private final LongSupplier leaderMillis;
   private long presentMillis = -1;
   private boolean outdated;
+  private boolean ofEntry;
 
   /**
    * A clock for rows whose replicated time is {@code appliedMillis}.
@@ -29,6 +30,17 @@ public final class QueryClock {
   public QueryClock(long appliedMillis, LongSupplier leaderMillis) {
     this.appliedMillis = appliedMillis;
     this.leaderMillis = leaderMillis;
+  }
+
+  /** The clock of a read that is part of a log entry, and so runs on every replica. */
+  public static QueryClock ofEntry(long appliedMillis) {
+    QueryClock clock = new QueryClock(appliedMillis, APPLIED_ONLY);
+    clock.ofEntry = true;
+    return clock;
+  }
+
+  public boolean isOfEntry() {
+    return ofEntry;
   }
 
   /** The replicated time of the rows. */

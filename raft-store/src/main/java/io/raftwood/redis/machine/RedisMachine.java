@@ -62,16 +62,18 @@ public final class RedisMachine implements TransactionalMachine {
   /** Lists the keys of the other databases as it does those of database 0. */
   private static final KvMachine RECORDS = new KvMachine();
 
-  private final BiConsumer<String, SlotSpan> crossings;
+  private final BiConsumer<String, SlotSpan> applied;
+  private final BiConsumer<String, SlotSpan> queried;
 
   /** A machine that does not report slot spans. */
   public RedisMachine() {
-    this((name, span) -> {});
+    this((name, span) -> {}, (name, span) -> {});
   }
 
-  /** Tells {@code crossings} the slots that each script or SORT has used. */
-  public RedisMachine(BiConsumer<String, SlotSpan> crossings) {
-    this.crossings = crossings;
+  /** Reports the slots that each script or SORT has used, in a log entry or in a query. */
+  public RedisMachine(BiConsumer<String, SlotSpan> applied, BiConsumer<String, SlotSpan> queried) {
+    this.applied = applied;
+    this.queried = queried;
   }
 
   @Override
@@ -142,7 +144,7 @@ public final class RedisMachine implements TransactionalMachine {
       CommandSpec spec = spec(invocation, level);
       return context ->
           new CommandContext(new CommandTable.AtLevel(level), invocation, context, nextRevision)
-              .run(spec, crossings);
+              .run(spec, applied);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
@@ -258,6 +260,7 @@ public final class RedisMachine implements TransactionalMachine {
 
   private RedisReply query(QueryContext context, Invocation invocation) {
     CommandSpec spec = spec(invocation, context.level());
+    var crossings = context.clock().isOfEntry() ? applied : queried;
     boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
     return replyMetered(
         context,

@@ -52,6 +52,11 @@ public interface DelegatingRedisStore extends RedisStore {
   }
 
   @Override
+  default Runnable countWaiting(String name, RedisCommand command) {
+    return store().countWaiting(name, command);
+  }
+
+  @Override
   default CompletableFuture<Optional<List<RedisReply>>> executeRun(
       List<RedisCommand> run, RequestOptions options) {
     return store().executeRun(run, options);

@@ -17,14 +17,18 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -82,7 +86,38 @@ final class DividedCommand {
       }
       byGroup.computeIfAbsent(group, unused -> new ArrayList<>()).add(i);
     }
-    return Optional.of(new DividedCommand(command, byGroup.values()));
+    return Optional.of(
+        new DividedCommand(
+            command,
+            command instanceof RedisTransaction transaction
+                ? wakingLast(transaction.calls(), byGroup.values())
+                : byGroup.values()));
+  }
+
+  /**
+   * Orders the parts by their last call that can wake a client; the last part gets the messages.
+   */
+  private static List<List<Integer>> wakingLast(
+      List<RedisCommand> calls, Collection<List<Integer>> byGroup) {
+    List<Integer> messages = new ArrayList<>();
+    NavigableMap<Integer, List<Integer>> ordered = new TreeMap<>();
+    for (List<Integer> positions : byGroup) {
+      List<Integer> kept = new ArrayList<>();
+      int rank = positions.get(0) - calls.size();
+      for (int at : positions) {
+        if (Wakeups.isMessage(calls.get(at))) {
+          messages.add(at);
+        } else {
+          kept.add(at);
+          rank = Wakeups.kindOf(calls.get(at)).isPresent() ? at : rank;
+        }
+      }
+      ordered.put(rank, kept);
+    }
+    List<Integer> last = ordered.lastEntry().getValue();
+    last.addAll(messages);
+    Collections.sort(last);
+    return List.copyOf(ordered.values());
   }
 
   private static RedisCommand part(RedisCommand whole, List<Integer> positions) {

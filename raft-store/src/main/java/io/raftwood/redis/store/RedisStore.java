@@ -78,4 +78,9 @@ public interface RedisStore {
 
   /** Counts the command {@code name} for split planning, if its keys must share a group. */
   default void countTogether(String name, RedisCommand command) {}
+
+  /** Like {@link #countTogether} for a blocking call; the result must be run when that ends. */
+  default Runnable countWaiting(String name, RedisCommand command) {
+    return () -> {};
+  }
 }

@@ -2,6 +2,7 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.Crossings;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -9,7 +10,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
@@ -52,7 +51,8 @@ public final class ReplicatedRedisStore implements RedisStore {
   private final KvGroups groups;
   private final StorePolicy policy;
   private final TransactionSteps encoder;
-  private final BiConsumer<String, SlotSpan> crossings;
+  private final Crossings crossings;
+  private final AtomicParts atomic;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
   /**
@@ -62,7 +62,12 @@ public final class ReplicatedRedisStore implements RedisStore {
    * @param mayClear the databases in which {@link RedisListing.Clear} is executed
    */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, IntPredicate mayClear) {
-    this(client, groups, StorePolicy.flushing(mayClear), (name, span) -> {});
+    this(client, groups, StorePolicy.flushing(mayClear));
+  }
+
+  /** A store whose requests the split guard does not learn of. */
+  public ReplicatedRedisStore(GroupClient client, KvGroups groups, StorePolicy policy) {
+    this(client, groups, policy, new Crossings(() -> SlotRule.WHOLE_NAME));
   }
 
   /**
@@ -71,13 +76,11 @@ public final class ReplicatedRedisStore implements RedisStore {
    * @param crossings is told of commands that need their keys in one group
    */
   public ReplicatedRedisStore(
-      GroupClient client,
-      KvGroups groups,
-      StorePolicy policy,
-      BiConsumer<String, SlotSpan> crossings) {
+      GroupClient client, KvGroups groups, StorePolicy policy, Crossings crossings) {
     this.policy = policy;
     this.encoder = new TransactionSteps(policy);
     this.crossings = crossings;
+    this.atomic = new AtomicParts(groups, policy);
     this.client = client;
     this.groups = groups;
   }
@@ -159,20 +162,18 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   @Override
   public void countTogether(String name, RedisCommand command) {
-    if (!DividedCommand.isDivisible(command, policy.dividesWrites())) {
-      countKeys(name, command);
-    } else if (command instanceof RedisTransaction transaction) {
-      transaction.calls().forEach(call -> countKeys(name, call));
+    // Only the replica that runs such a command sees all its keys, and counts it.
+    if (!GenericCommand.findsKeys(name)) {
+      atomic.of(command).forEach(span -> crossings.count(name, span));
     }
   }
 
-  private void countKeys(String name, RedisCommand command) {
-    List<Bytes> keys = RedisTransaction.keys(command);
-    if (keys.size() > 1 && !GenericCommand.findsKeys(name)) {
-      SlotSpan span = new SlotSpan();
-      keys.forEach(key -> span.add(RoutingKey.of(key)));
-      crossings.accept(name, span);
-    }
+  @Override
+  public Runnable countWaiting(String name, RedisCommand command) {
+    return atomic.of(command).stream()
+        .findAny()
+        .map(span -> crossings.countWaiting(name, span))
+        .orElse(() -> {});
   }
 
   /** Sends to every group; such commands are safe to repeat. */

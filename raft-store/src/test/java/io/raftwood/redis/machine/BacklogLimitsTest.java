@@ -72,7 +72,7 @@ class BacklogLimitsTest {
 
   private void limitWork(long workMax) {
     StorePolicy policy = new StorePolicy(any -> true, false, workMax, () -> FeatureLevel.NEWEST);
-    store = new ReplicatedRedisStore(redis, redis, policy, (name, span) -> {});
+    store = new ReplicatedRedisStore(redis, redis, policy);
   }
 
   private static RedisReply number(long number) {

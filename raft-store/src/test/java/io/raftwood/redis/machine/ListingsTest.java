@@ -168,10 +168,7 @@ class ListingsTest {
   void theyAreCharged() {
     store =
         new ReplicatedRedisStore(
-            redis,
-            redis,
-            new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST),
-            (name, span) -> {});
+            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST));
     for (String call : List.of("keys *", "scan 0", "randomkey", "flushdb")) {
       assertThat(eval(0, "for i = 1, 100 do redis.call(unpack(ARGV)) end", call))
           .isEqualTo(RedisErrors.SCRIPT_WORK);
@@ -205,8 +202,7 @@ class ListingsTest {
             shards,
             shards,
             new StorePolicy(
-                any -> true, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
-            (name, span) -> {});
+                any -> true, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST));
 
     for (String call : List.of("keys *", "scan 0", "dbsize", "randomkey", "flushdb", "flushall")) {
       assertThat(eval(0, "redis.call('set', 'a', 1) " + CALL, call))
@@ -218,8 +214,8 @@ class ListingsTest {
 
   @Test
   void theyCountAgainstEverySplit() {
-    Crossings crossings = new Crossings(() -> SlotRule.HASH_TAGS, () -> 0);
-    RedisMachine machine = new RedisMachine(crossings::count);
+    Crossings crossings = new Crossings(() -> SlotRule.HASH_TAGS);
+    RedisMachine machine = new RedisMachine((name, span) -> {}, crossings::count);
     for (List<Bytes> call : List.of(words("dbsize"), words("eval_ro redis.call('keys','a') 0"))) {
       GenericCommand command = (GenericCommand) CommandTable.listingWithin(call, 0);
       machine.query(

@@ -71,7 +71,7 @@ public final class SampleLog {
   private SampleLog(int level) {
     redis = new InMemoryRedis(level);
     StorePolicy policy = new StorePolicy(any -> true, false, 4L << 30, () -> level);
-    store = new ReplicatedRedisStore(redis, redis, policy, (name, span) -> {});
+    store = new ReplicatedRedisStore(redis, redis, policy);
     entries.add(EntryCodec.encode(0, List.of(new KernelCommand.RaiseLevel(level).toCommand())));
     redis.onEntry(entries::add);
   }

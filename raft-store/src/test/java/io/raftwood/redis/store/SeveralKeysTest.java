@@ -26,6 +26,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.machine.RedisMachine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,14 +38,14 @@ import org.junit.jupiter.api.Test;
 /** Commands with keys in several groups. The keys a, b and zz have the slots 97, 98 and 832. */
 class SeveralKeysTest {
   private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
-  private final Crossings crossings = new Crossings(shards::rule, () -> 0);
+  private final Crossings crossings = new Crossings(shards::rule);
   private final RedisStore dividing =
       new ReplicatedRedisStore(
           shards,
           shards,
           new StorePolicy(
               any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
-          crossings::count);
+          crossings);
 
   @Test
   void dividedCommandsAnswerAsOneGroupWouldWhereverASplitFalls() {
@@ -148,6 +149,33 @@ class SeveralKeysTest {
   }
 
   @Test
+  void aDividedTransactionWakesClientsInItsLastPart() {
+    shards.split(512);
+    assertThat(parts("set a 1", "set zz 1", "publish c m"))
+        .containsExactly(List.of(0), List.of(1, 2));
+    for (String waking :
+        List.of("LPUSH b 1", "xadd b * f v", "zadd b 1 m", "rename a b", "eval return 1 b")) {
+      assertThat(parts("set a 1", "set zz 1", waking)).containsExactly(List.of(1), List.of(0, 2));
+    }
+  }
+
+  /** The positions of the calls in each part, in the order in which the parts are sent. */
+  private List<List<Integer>> parts(String... calls) {
+    RedisTransaction whole = multi(calls);
+    List<List<Integer>> sent = new ArrayList<>();
+    DividedCommand.of(whole, new KeyRoute(shards, whole))
+        .orElseThrow()
+        .run(
+            part -> {
+              sent.add(
+                  ((RedisTransaction) part).calls().stream().map(whole.calls()::indexOf).toList());
+              return dividing.execute(part, TestOptions.INLINE);
+            })
+        .join();
+    return sent;
+  }
+
+  @Test
   void onlyWhatASplitWouldRefuseIsCounted() {
     for (String call :
         List.of("mget a zz", "del a zz", "mset a 1 zz 1", "copy zz {zz}1", "rename a zz")) {
@@ -167,9 +195,10 @@ class SeveralKeysTest {
 
   /** By what the replica counts of a transaction. */
   private static List<Integer> cutsThatBreak(String... calls) {
-    Crossings counted = new Crossings(() -> SlotRule.HASH_TAGS, () -> 0);
+    Crossings counted = new Crossings(() -> SlotRule.HASH_TAGS);
     InMemoryTablet tablet = new InMemoryRedis().tablet();
-    EntryApplier applier = new EntryApplier(List.of(new RedisMachine(counted::count)));
+    EntryApplier applier =
+        new EntryApplier(List.of(new RedisMachine(counted::count, (name, span) -> {})));
     applier.load(tablet);
     Bytes steps =
         TransactionCodec.encode(

@@ -17,6 +17,7 @@ public record TransactionRunner(RedisStore store, SharedContext shared) {
    * completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
+    store.countTogether("multi", calls);
     return store
         .execute(calls, shared.options(session.executor(), Optional.empty()))
         .thenApply(
@@ -28,7 +29,6 @@ public record TransactionRunner(RedisStore store, SharedContext shared) {
               if (reply instanceof RedisReply.Error error) {
                 throw new RedisSyntaxException(error);
               }
-              store.countTogether("multi", calls);
               return reply;
             });
   }

@@ -13,6 +13,7 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -69,12 +70,13 @@ final class DataRequests {
     }
     if (first.blocks() && context.store().blocking().isPresent()) {
       CompletableFuture<BlockingReply> reply = blocking.start(first);
-      // Counted before the reply: a worker may wait for days.
-      context.store().countTogether(first.name(), first.data().orElseThrow());
+      Runnable ended = context.store().countWaiting(first.name(), first.data().orElseThrow());
+      var unused = reply.whenComplete((done, failure) -> ended.run());
       result.await(reply, () -> replyBlocked(first, reply));
       return;
     }
     if (session.transaction().watchesAbsence()) {
+      count(first);
       askWatching(first);
       return;
     }
@@ -102,6 +104,7 @@ final class DataRequests {
     }
     for (int i = 0; i < length; i++) {
       ParsedRequest call = i == 0 ? first : waiting.take();
+      count(call);
       if (failure.isEmpty()) {
         sender.send(call, replies.join().orElseThrow().get(i));
       } else {
@@ -118,6 +121,7 @@ final class DataRequests {
     boolean alone = first.isAlone() || !first.writes() && readsHere;
     List<ParsedRequest> calls = alone ? List.of(first) : waiting.takeNeighbours(first);
     if (calls.size() == 1) {
+      count(first);
       ask(first);
     } else {
       askTogether(calls);
@@ -200,8 +204,15 @@ final class DataRequests {
     RequestOptions options = context.shared().options(session.executor(), Optional.of(bundle));
     List<CompletableFuture<Replicated<RedisReply>>> replies = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
-      replies.add(execute(call, options));
-      if (Neighbours.spansGroups(replies.get(replies.size() - 1))) {
+      bundle.orderNext(Wakeups.kindOf(call.data().orElseThrow()));
+      CompletableFuture<Replicated<RedisReply>> reply = execute(call, options);
+      boolean leftOut = Neighbours.spansGroups(reply);
+      // A request that is left out begins the next bundle. If it began this one, it runs alone.
+      if (!leftOut || replies.isEmpty()) {
+        count(call);
+        replies.add(reply);
+      }
+      if (leftOut) {
         break;
       }
     }
@@ -251,6 +262,11 @@ final class DataRequests {
   private CompletableFuture<Replicated<RedisReply>> execute(
       ParsedRequest call, RequestOptions options) {
     return context.execute(call.data().orElseThrow(), options);
+  }
+
+  /** Tells the split guard of {@code call}, whatever its reply will be. */
+  private void count(ParsedRequest call) {
+    context.store().countTogether(call.name(), call.data().orElseThrow());
   }
 
   private RequestOptions alone() {

@@ -40,7 +40,8 @@ final class Neighbours {
   }
 
   /**
-   * Whether the call, or a write before it, was not sent because its keys are in several groups.
+   * Whether the call, or a write before it, was not sent because its keys are in several groups, or
+   * because it could overtake a write to another group.
    */
   static boolean spansGroups(CompletableFuture<?> reply) {
     return failure(reply).filter(SlotsMovedException::isCauseOf).isPresent();

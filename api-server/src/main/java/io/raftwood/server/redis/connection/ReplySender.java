@@ -3,7 +3,6 @@ package io.raftwood.server.redis.connection;
 import static io.raftwood.concurrent.Futures.failure;
 
 import io.raftwood.raft.Replicated;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Failure;
@@ -58,9 +57,6 @@ record ReplySender(
     out.reply(said);
     if (call.data().isPresent()) {
       context.metrics().statistics().lookedUp(call.data().get(), said);
-      if (!(said instanceof RedisReply.Error) && !call.has(CommandFlag.BLOCKING)) {
-        context.store().countTogether(call.name(), call.data().get());
-      }
     }
     finish(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
   }

@@ -114,23 +114,28 @@ public final class CommandContext {
     }
     Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
     try {
-      RedisReply reply = reply(() -> implement(spec, invocation.arguments()));
-      if (touched.isPresent() && !(reply instanceof RedisReply.Error)) {
-        crossings.accept(spec.form().name(), withDeclared(spec, touched.get()));
-      }
-      return reply;
+      return reply(() -> implement(spec, invocation.arguments()));
     } catch (AbortedException e) {
       undo.run();
       return e.reply();
+    } finally {
+      // However it ends, a split between these keys would make it end otherwise.
+      touched.ifPresent(span -> crossings.accept(spec.form().name(), withDeclared(spec, span)));
     }
   }
 
   /** The declared keys route the command; without any it goes where its transaction does. */
   private SlotSpan withDeclared(CommandSpec spec, SlotSpan span) {
-    List<Bytes> declared = spec.keyFinder().apply(invocation.arguments());
-    declared.forEach(key -> span.add(RoutingKey.of(key)));
+    List<Bytes> declared;
+    try {
+      declared = spec.keyFinder().apply(invocation.arguments());
+    } catch (RedisSyntaxException e) {
+      // Counting must not change the outcome, which is this error as a reply.
+      return span;
+    }
+    declared.forEach(key -> span.add(invocation.database(), RoutingKey.of(key)));
     if (declared.isEmpty()) {
-      span.add(invocation.route());
+      span.add(invocation.database(), invocation.route());
     }
     return span;
   }
@@ -215,26 +220,28 @@ public final class CommandContext {
   }
 
   private void requireInGroup(DatabaseKey key) {
-    touched.ifPresent(span -> span.add(key));
+    touched.ifPresent(span -> span.add(key.database(), key));
     Ownership own = reads.ownership();
     // At the first slot epoch a group does not know its slots, and several groups have no tags or
     // pins.
     if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key.name())) : own.admits(key))) {
-      throw new AbortedException(LimitErrors.OTHER_GROUP);
+      throw outsideGroup(LimitErrors.OTHER_GROUP);
     }
   }
 
   /** Aborts the command unless this group has every key of the database {@code whole}. */
   public void requireWhole(int whole) {
-    touched.ifPresent(
-        span -> {
-          span.add(rule -> 0);
-          span.add(rule -> Slot.COUNT - 1);
-        });
+    touched.ifPresent(span -> span.addWhole(whole));
     Ownership own = reads.ownership();
     if (!(own.epoch() == 0 ? invocation.slots().equals(SlotRange.ALL) : own.admitsAll(whole))) {
-      throw new AbortedException(RedisErrors.SEVERAL_GROUPS);
+      throw outsideGroup(RedisErrors.SEVERAL_GROUPS);
     }
+  }
+
+  /** A split cannot break what is refused already, so the command is not counted. */
+  private AbortedException outsideGroup(RedisReply.Error error) {
+    touched = Optional.empty();
+    return new AbortedException(error);
   }
 
   public boolean mayFlush(int other) {
