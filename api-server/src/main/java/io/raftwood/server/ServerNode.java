@@ -158,8 +158,7 @@ public final class ServerNode implements AutoCloseable {
   /** Sends clients and leadership elsewhere, while the node still serves. Blocks. */
   void drain() {
     Deadline last = Deadline.after(HANDOVER_TIME.plus(drainDelay));
-    // A request of the last moment must not be forgotten.
-    Deadline.after(GuardRoute.TIMEOUT).await(guard.reportNews()::isDone);
+
     handover.awaitSuccessors(!warmUp.isInProgress());
     Deadline delay = Deadline.after(drainDelay);
     http.failReadiness();
@@ -182,6 +181,8 @@ public final class ServerNode implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    // The split guard must not miss a request of the last moment.
+    Deadline.after(GuardRoute.TIMEOUT).await(guard.reportNews()::isDone);
     node.stopTasks();
     feeds.close();
     node.longQueries.shutdown();
