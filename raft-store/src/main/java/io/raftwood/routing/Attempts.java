@@ -85,6 +85,11 @@ abstract class Attempts {
     return false;
   }
 
+  /** Whether the next attempt may ask {@code group}. */
+  boolean mayFollowTo(String group) {
+    return true;
+  }
+
   /** Runs {@code task} when the request has its outcome. */
   final void atEnd(Runnable task) {
     result.whenComplete((reply, failure) -> task.run());
@@ -104,6 +109,11 @@ abstract class Attempts {
     } catch (RuntimeException e) {
       result.completeExceptionally(unanswered(e.toString()));
     }
+  }
+
+  /** The group that the current attempt asks. */
+  final String group() {
+    return routedTo;
   }
 
   /** The slot epoch of the group that the current attempt asks. */
@@ -133,6 +143,9 @@ abstract class Attempts {
     if (group.isEmpty()) {
       retry(router.noGroup());
       return;
+    }
+    if (!mayFollowTo(group.get())) {
+      throw new SlotsMovedException("the key's group");
     }
     Optional<CompletableFuture<Replicated<Bytes>>> fallback = fallback(group.get());
     if (fallback.isPresent()) {

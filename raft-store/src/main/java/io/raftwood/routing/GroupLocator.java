@@ -32,6 +32,11 @@ public interface GroupLocator {
     return 0;
   }
 
+  /** The slot epoch of the last step of a change of the slot rule. */
+  default int ruleEpoch() {
+    return 0;
+  }
+
   /** Records that {@code group} has moved past {@code slotEpoch}. */
   default void moved(String group, int slotEpoch) {}
 

@@ -27,7 +27,10 @@ final class WriteAttempts extends Attempts {
 
   private final Command command;
   private final boolean hasRetryKeys;
-  private volatile boolean maybeProposed;
+  private volatile Optional<Doubt> doubt = Optional.empty();
+
+  /** Where the command may have been proposed first. */
+  private record Doubt(String group, int slotEpoch) {}
 
   WriteAttempts(
       RequestRouter router,
@@ -102,19 +105,27 @@ final class WriteAttempts extends Attempts {
   @Override
   boolean retries(ReplicationException failure) {
     if (!failure.certainlyNotApplied()) {
-      maybeProposed = true;
+      doubt = doubt.or(() -> Optional.of(new Doubt(group(), slotEpoch())));
       return hasRetryKeys || command.idempotencyKey().isPresent();
     }
     if (failure instanceof OverloadedException) {
-      return hasRetryKeys && maybeProposed;
+      return hasRetryKeys && doubt.isPresent();
     }
     return !(failure instanceof DiskFullException) && !(failure instanceof LevelTooLowException);
+  }
+
+  /** A split hands the idempotency results on with the keys, but a change of the rule does not. */
+  @Override
+  boolean mayFollowTo(String group) {
+    return doubt.isEmpty()
+        || doubt.get().group().equals(group)
+        || router.locator().ruleEpoch() <= doubt.get().slotEpoch();
   }
 
   /** An earlier attempt may have been applied even if the last one was not. */
   @Override
   ReplicationException verdict(ReplicationException failure) {
-    return maybeProposed && failure.certainlyNotApplied()
+    return doubt.isPresent() && failure.certainlyNotApplied()
         ? new OutcomeUnknownException(failure.getMessage())
         : failure;
   }

@@ -33,6 +33,7 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   /** From 1 on, the upper half of the slots belongs to {@code data-1}. */
   volatile int slotEpoch;
 
+  volatile int ruleEpoch;
   volatile boolean ruleChanging;
   volatile Optional<String> leader = Optional.empty();
   volatile List<String> hosts = List.of("node1", "node2", "node3");
@@ -92,6 +93,11 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   @Override
   public boolean isRuleChanging() {
     return ruleChanging;
+  }
+
+  @Override
+  public int ruleEpoch() {
+    return ruleEpoch;
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
@@ -13,6 +14,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,6 +165,30 @@ class SplitRoutingTest {
     replies.forEach(SplitRoutingTest::assertFenced);
     assertThat(bundle.split()).isEmpty();
     assertThat(applied).isEmpty();
+  }
+
+  @Test
+  void aWriteInDoubtFollowsASplit() {
+    writeWithLostReply(0).join();
+    assertThat(applied).containsExactly("data-1 900");
+  }
+
+  @Test
+  void aWriteInDoubtDoesNotFollowAPinToAGroupThatCannotKnowIt() {
+    assertThatThrownBy(writeWithLostReply(1)::join)
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(applied).isEmpty();
+  }
+
+  private CompletableFuture<Replicated<Bytes>> writeWithLostReply(int ruleEpoch) {
+    network.replies(
+        "node1",
+        request -> {
+          network.ruleEpoch = ruleEpoch;
+          split();
+          return CompletableFuture.failedFuture(new PeerException("lost", true));
+        });
+    return write(900, options().alone().withKey(Optional.of(Bytes.utf8("once"))));
   }
 
   private void fenceLowerHalf() {

@@ -35,6 +35,11 @@ public final class DirectoryLocator implements GroupLocator {
   }
 
   @Override
+  public int ruleEpoch() {
+    return cluster.map().map(map -> map.sharding().ruleChange().slotEpoch()).orElse(0);
+  }
+
+  @Override
   public boolean isRuleChanging() {
     return cluster.isRuleChanging() && cluster.map().isPresent();
   }
