@@ -85,7 +85,12 @@ record AdminAssembly(
     return new NodeAdmin.Operations(
         membership.changes(),
         membership.growth(
-            node.levels::level, guard, node.disk::spareBytes, node.longQueries, node.registry),
+            router,
+            node.levels::level,
+            guard,
+            node.disk::spareBytes,
+            node.longQueries,
+            node.registry),
         new SnapshotRequests(node.cluster, node.runtime.transport()),
         controls,
         new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hash tags in a new cluster of two groups. The name {zz}1 has the slot 399, and its tag 832. */
+/**
+ * Hash tags and pins in a new cluster of two groups. The name {zz}1 has the slot 399, and its tag
+ * 832.
+ */
 @Tag("cluster")
 @Tag("long")
 class HashTagsTest {
@@ -125,6 +129,71 @@ class HashTagsTest {
       redis.ask("RPUSH", "{zz}1", "job");
       assertThat(worker.reply()).endsWith("job\r\n");
     }
+  }
+
+  @Test
+  void aPinChangesOnlyIfNoKeyChangesItsGroup() throws IOException {
+    try (RespClient app = inDatabase(3)) {
+      app.ask("SET", "a", "1");
+      app.ask("SET", "zz", "1");
+      assertRefused("pin 3", "database 3 has keys in 2 groups");
+      assertRefused("pin 3 --group data-1", "stays unpinned: data-0: the key 'a' of database 3");
+      assertRefused("pin 3 --group meta", "no data group");
+      assertThat(run("admin databases pin 0").err()).contains("only databases 1 to 15");
+      app.ask("DEL", "a");
+      assertThat(run("admin databases pin 3").out()).startsWith("database 3 is pinned to data-1");
+      assertThat(app.ask("RENAME", "zz", "a")).isEqualTo("+OK\r\n");
+      assertThat(app.ask("GET", "a")).isEqualTo("$1\r\n1\r\n");
+      assertThat(run("admin databases").out()).containsPattern("3 +1 .* slot \\d+ +data-1");
+      assertRefused("unpin 3", "rename");
+      assertRefused("unpin 3 --force", "data-1: the key 'a' of database 3");
+    }
+  }
+
+  @Test
+  void aPinThatBreaksRequestsAcrossDatabasesNeedsForce() throws IOException {
+    try (RespClient app = inDatabase(5)) {
+      assertThat(app.ask("MOVE", "zz", "6")).isEqualTo(":0\r\n");
+      assertRefused("pin 5 --slot 0", "move");
+      assertThat(run("admin databases pin 5 --slot 0 --force").exitCode()).isZero();
+      assertThat(app.ask("MOVE", "zz", "6")).startsWith("-CROSSSLOT");
+    } finally {
+      run("admin databases unpin 5 --force");
+    }
+  }
+
+  @Test
+  void writersAndWaitersFollowAPinThatChanges() throws IOException {
+    try (RespClient app = inDatabase(4);
+        RespClient worker = inDatabase(4)) {
+      worker.send("BLPOP b 0\r\n");
+      CompletableFuture<Void> changes =
+          CompletableFuture.runAsync(
+              () ->
+                  Stream.of("pin 4 --slot 600", "unpin 4", "pin 4 --slot 1", "pin 4 --slot 600")
+                      .forEach(change -> run("admin databases " + change)));
+      while (!changes.isDone()) {
+        assertThat(app.ask("INCR", "a")).isEqualTo(":1\r\n");
+        assertThat(app.ask("DEL", "a")).isEqualTo(":1\r\n");
+        assertThat(app.ask("DBSIZE")).isEqualTo(":0\r\n");
+      }
+      changes.join();
+      assertThat(run("admin databases pin 4 --slot 600").exitCode()).isZero();
+      app.ask("RPUSH", "b", "job");
+      assertThat(worker.reply()).endsWith("job\r\n");
+    }
+  }
+
+  private static RespClient inDatabase(int database) throws IOException {
+    RespClient client = new RespClient(port);
+    client.ask("SELECT", "" + database);
+    return client;
+  }
+
+  private static void assertRefused(String change, String reason) {
+    CliRun refused = run("admin databases " + change);
+    assertThat(refused.err()).contains(reason);
+    assertThat(refused.exitCode()).isEqualTo(5);
   }
 
   private static CliRun run(String command) {

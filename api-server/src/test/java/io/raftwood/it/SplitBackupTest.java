@@ -3,6 +3,7 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class SplitBackupTest {
       CommandsHere commands = new CommandsHere(source);
       commands.run("import " + lines).ok();
       commands.run("import -", taggedLines()).ok();
+      commands.run("admin databases pin 11 --slot 600").ok();
       before = exported(commands);
       try (BackupLoad load = new BackupLoad(source)) {
         load.awaitWrites(20);
@@ -72,6 +74,8 @@ class SplitBackupTest {
         """
     {"kind":"key","key":"{user%1$d}:name","value":"v"}
     {"kind":"element","type":"set","key":"{user%1$d}:roles","element":"m"}
+    {"kind":"key","db":11,"key":"pinned%1$d00","value":"v"}
+    {"kind":"element","db":11,"type":"set","key":"%1$d:pinned","element":"m"}
     """;
     return IntStream.range(0, 50).mapToObj(pair::formatted).collect(Collectors.joining());
   }
@@ -106,6 +110,18 @@ class SplitBackupTest {
       assertThat(commands.run("backup restore " + backup).ok()).contains(" 0 there already");
       assertThat(new PlainHttp(target).ask(0, "GET", "/admin/hash-tags", "", "").text())
           .contains("\"enabled\":true");
+      JSONObject pinned =
+          JSON
+              .parseObject(commands.run("admin databases -o json").ok())
+              .getList("databases", JSONObject.class)
+              .stream()
+              .filter(database -> database.getIntValue("database") == 11)
+              .findFirst()
+              .orElseThrow();
+      assertThat(pinned).containsEntry("slot", 600).containsEntry("keys", 100);
+      assertThat(pinned.getList("groups", JSONObject.class))
+          .map(part -> part.getString("group"))
+          .containsExactly(pinned.getString("group"));
       for (int i = 0; i < 50; i += 7) {
         commands.run("kv get {user" + i + "}:name").ok();
       }

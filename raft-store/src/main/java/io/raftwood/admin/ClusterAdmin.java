@@ -63,7 +63,10 @@ public interface ClusterAdmin {
    */
   CompletableFuture<List<GroupCheck>> check(JobProgress progress);
 
-  /** Changes the slot rule and waits for that; says why it was refused. Safe to repeat. */
+  /**
+   * Takes over the hash tags of {@code rule}, and its pins for the databases that have none. Waits
+   * for that, and says why it was refused. Safe to repeat.
+   */
   default CompletableFuture<Optional<String>> setSlotRule(SlotRule rule, Deadline deadline) {
     return new SlotRules(this).set(rule, deadline);
   }

@@ -2,6 +2,7 @@ package io.raftwood.admin;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.raft.Deadline;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.function.Function;
 public interface GrowthAdmin {
   /** Surveys the cluster; changes nothing. */
   CompletableFuture<Survey> look();
+
+  /** Counts the keys of each database in each group; changes nothing. */
+  CompletableFuture<Census> census();
 
   /** What {@link #grow} would return; changes nothing. */
   CompletableFuture<Survey> plan(OptionalInt groups, boolean force, Deadline deadline);

@@ -9,17 +9,26 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Changes the cluster's slot rule through {@code admin}. Results say why that was refused. */
 public record SlotRules(ClusterAdmin admin) {
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
-  /** Asks for {@code rule}. With several data groups the cluster then checks all names. */
+  /**
+   * Asks for the hash tags of {@code rule}. With several data groups the cluster then checks all
+   * names.
+   */
   public CompletableFuture<Optional<String>> begin(SlotRule rule, Deadline deadline) {
     if (admin.levels().level() < Ownership.LEVEL) {
       return !rule.hashTags() && sharding().equals(Sharding.INITIAL)
@@ -29,8 +38,35 @@ public record SlotRules(ClusterAdmin admin) {
                   "hash tags need feature level %d; 'raftwood admin level' says what is missing"
                       .formatted(Ownership.LEVEL)));
     }
+    return propose(new ClusterCommand.SetRule(rule.in(0), false), deadline);
+  }
+
+  /**
+   * Asks for other pins. With several data groups the cluster then checks those databases' names.
+   *
+   * @param force whether to go on although requests that were seen would break
+   */
+  public CompletableFuture<Optional<String>> begin(
+      ClusterCommand.SetPins pins, boolean force, Deadline deadline) {
+    if (force) {
+      return propose(pins, deadline);
+    }
     return admin
-        .propose(new ClusterCommand.SetRule(rule, false), deadline)
+        .growth()
+        .look()
+        .thenApply(
+            survey -> {
+              SlotRule now = survey.map().sharding().rule();
+              return Optional.of(pins.appliedTo(now))
+                  .filter(next -> !next.equals(now))
+                  .flatMap(survey::ruleObstacle);
+            })
+        .thenCompose(unlessRefused(() -> propose(pins, deadline)));
+  }
+
+  private CompletableFuture<Optional<String>> propose(ClusterCommand command, Deadline deadline) {
+    return admin
+        .propose(command, deadline)
         .thenApply(
             result ->
                 result instanceof ClusterResult.InvalidPlacement refused
@@ -40,25 +76,37 @@ public record SlotRules(ClusterAdmin admin) {
 
   CompletableFuture<Optional<String>> set(SlotRule rule, Deadline deadline) {
     return begin(rule, deadline)
-        .thenCompose(
-            refusal ->
-                refusal.isPresent()
-                    ? CompletableFuture.completedFuture(refusal)
-                    : await(rule, deadline));
+        .thenCompose(unlessRefused(() -> await(now -> now.hashTags() == rule.hashTags(), deadline)))
+        .thenCompose(unlessRefused(() -> addPins(rule.pins(), deadline)));
   }
 
-  private CompletableFuture<Optional<String>> await(SlotRule rule, Deadline deadline) {
+  private CompletableFuture<Optional<String>> addPins(
+      Map<Integer, Integer> pins, Deadline deadline) {
+    Map<Integer, Integer> missing = new TreeMap<>(pins);
+    missing.keySet().removeAll(sharding().rule().pins().keySet());
+    return missing.isEmpty()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : propose(new ClusterCommand.SetPins(missing, Set.of()), deadline)
+            .thenCompose(
+                unlessRefused(
+                    () -> await(now -> now.pins().keySet().containsAll(pins.keySet()), deadline)));
+  }
+
+  private static Function<Optional<String>, CompletableFuture<Optional<String>>> unlessRefused(
+      Supplier<CompletableFuture<Optional<String>>> next) {
+    return refusal -> refusal.isPresent() ? CompletableFuture.completedFuture(refusal) : next.get();
+  }
+
+  private CompletableFuture<Optional<String>> await(Predicate<SlotRule> wanted, Deadline deadline) {
     Sharding now = sharding();
     if (!now.ruleChange().isInProgress()) {
       return CompletableFuture.completedFuture(
-          now.rule().hashTags() == rule.hashTags()
-              ? Optional.empty()
-              : Optional.of(now.ruleChange().obstacle()));
+          wanted.test(now.rule()) ? Optional.empty() : Optional.of(now.ruleChange().obstacle()));
     }
     if (deadline.passed()) {
-      throw new OutcomeUnknownException("hash tags are still being turned on or off");
+      throw new OutcomeUnknownException(now.ruleChange().activity());
     }
-    return CompletableFuture.runAsync(() -> {}, LATER).thenCompose(due -> await(rule, deadline));
+    return CompletableFuture.runAsync(() -> {}, LATER).thenCompose(due -> await(wanted, deadline));
   }
 
   private Sharding sharding() {

@@ -57,15 +57,12 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
     return new Footprint(keys, List.copyOf(whole), database);
   }
 
-  /** A script that is loaded for a pinned database is needed in no other group. */
   private static List<Integer> wholeDatabasesOf(GenericCommand call) {
     if (!call.has(CommandFlag.ALL_KEYS) && !call.has(CommandFlag.ALL_GROUPS)) {
       return List.of();
     }
-    List<Bytes> arguments = call.invocation().arguments();
     boolean everywhere =
-        is("flushall", arguments.get(0))
-            || (is("script", arguments.get(0)) && is("flush", arguments.get(1)));
+        call.has(CommandFlag.ALL_GROUPS) || is("flushall", call.invocation().arguments().get(0));
     return List.of(everywhere ? 0 : call.invocation().database());
   }
 

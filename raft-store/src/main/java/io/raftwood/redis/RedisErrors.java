@@ -43,7 +43,7 @@ public final class RedisErrors {
       new Error(
           "CROSSSLOT",
           "a script or transaction cannot list, count or flush the keys of several data groups,"
-              + " nothing was changed: send that command by itself");
+              + " nothing was changed: send that command by itself, or pin the database");
 
   /** The elements that a command writes would not fit the memory of a transaction. */
   public static final Error ELEMENTS_WRITTEN =

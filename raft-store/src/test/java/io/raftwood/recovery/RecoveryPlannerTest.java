@@ -241,6 +241,15 @@ class RecoveryPlannerTest {
         .isGreaterThan(3);
   }
 
+  @Test
+  void aPinThatOnlyTheGroupsKnowIsKept() {
+    SlotRule pinned = SlotRule.WHOLE_NAME.withPin(3, 200);
+    Sharding sharding = plan(withChild(facts(3, formedLogs()), pinned, 1)).sharding().orElseThrow();
+
+    assertThat(sharding.rule()).isEqualTo(pinned);
+    assertThat(sharding.level()).isEqualTo(SlotRule.PINS_LEVEL);
+  }
+
   private static List<StoredReplicaState> formedLogs() {
     return List.of(
         log("meta", 1, 1, 1, 2, 3, 4, 5),

@@ -45,6 +45,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new AdminCacheCommand(streams))
         .addSubcommand(new GuardCommand())
         .addSubcommand(new HashTagsCommand())
+        .addSubcommand(new DatabasesCommand())
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())
         .addSubcommand(new SlowLogCommand())

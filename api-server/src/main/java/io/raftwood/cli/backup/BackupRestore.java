@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** {@code raftwood backup restore}. Not thread-safe. */
 final class BackupRestore {
@@ -64,6 +65,11 @@ final class BackupRestore {
             .with("revision", manifest.highest("revision"))
             .with("clock", clock)
             .with("hash-tags", String.valueOf(manifest.hashTags()))
+            .with(
+                "pins",
+                manifest.pins().entrySet().stream()
+                    .map(pin -> pin.getKey() + ":" + pin.getValue())
+                    .collect(Collectors.joining(",")))
             .withBody(NOTHING));
     pace.expect(reader.size());
     for (Manifest.Part part : manifest.parts()) {

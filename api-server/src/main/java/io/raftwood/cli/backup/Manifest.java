@@ -9,6 +9,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A backup's manifest.
@@ -115,6 +117,15 @@ record Manifest(JSONObject json, List<Part> parts) {
   /** Whether the saved cluster had hash tags on. */
   boolean hashTags() {
     return views().stream().anyMatch(view -> view.getBooleanValue("hashTags"));
+  }
+
+  /** The slot of each pinned database, by the database's number. */
+  Map<String, Object> pins() {
+    Map<String, Object> pins = new TreeMap<>();
+    views().stream()
+        .filter(view -> view.containsKey("pins"))
+        .forEach(view -> pins.putAll(view.getJSONObject("pins")));
+    return pins;
   }
 
   /** How many slots no view covers; 0 if a view is of a node that could not split. */

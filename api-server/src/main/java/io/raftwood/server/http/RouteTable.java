@@ -12,6 +12,7 @@ import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CacheResetHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
+import io.raftwood.server.http.admin.DatabasesHandler;
 import io.raftwood.server.http.admin.GrowthHandler;
 import io.raftwood.server.http.admin.GuardHandler;
 import io.raftwood.server.http.admin.HashTagsHandler;
@@ -136,6 +137,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new AdminHandler(admin).routes(),
         new LevelHandler(admin.levels()).routes(),
         new HashTagsHandler(admin).routes(),
+        new DatabasesHandler(admin).routes(),
         new GuardHandler(admin).routes(),
         new TimeHandler(admin.time()).routes(),
         new CacheResetHandler(admin.cache()).routes(),

@@ -25,6 +25,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.ClusterMapFollower;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.membership.placement.CacheVoters;
+import io.raftwood.membership.placement.CensusTaker;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.GrowthExecutor;
 import io.raftwood.membership.placement.GrowthRequests;
@@ -45,6 +46,7 @@ import io.raftwood.membership.report.ReportService;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerChanges;
 import io.raftwood.raft.RaftGroup;
@@ -153,6 +155,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Has this node take part in growth; to be called before the runtime starts. */
   public GrowthAdmin growth(
+      GroupClient groups,
       IntSupplier level,
       GuardClient guard,
       LongSupplier spareBytes,
@@ -165,7 +168,7 @@ public final class NodeMembership implements AutoCloseable {
     runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
     alsoTick(executor::tick);
     new GrowthMetrics(cluster, local, executor::isBlocked).register(registry);
-    return new GrowthRequests(cluster, surveyor, meta);
+    return new GrowthRequests(cluster, surveyor, new CensusTaker(cluster, groups, planning), meta);
   }
 
   /** Executes the group changes that clients of JRaft's {@code CliService} request. */

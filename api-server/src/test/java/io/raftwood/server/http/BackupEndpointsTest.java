@@ -136,6 +136,9 @@ class BackupEndpointsTest {
         "malformed-parameter:groups",
         "/admin/backup/open?millis=1&groups=a,a&backup=" + ID,
         NOTHING);
+    for (String pins : List.of("0:1", "16:1", "1:1024", "1", ",")) {
+      refused(400, "malformed-parameter:pins", RESTORE + "&pins=" + pins, NOTHING);
+    }
     refused(400, "malformed-parameter:hash-tags", RESTORE + "&hash-tags=on", NOTHING);
     refused(
         503, "level-too-low:hash tags need feature level 6", RESTORE + "&hash-tags=true", NOTHING);

@@ -11,6 +11,7 @@ import io.raftwood.kv.row.SweepRow.Phase;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * The state machine for the part of a split that grows with the group's size, a page of rows for
  * each command: before the split it counts both halves, and after it deletes the foreign one. Its
- * only query is {@link RuleCheck}. Stateless.
+ * queries are {@link RuleCheck} and {@link DatabaseSize#QUERY}. Stateless.
  */
 public final class SweepMachine implements Machine {
   /** The family of sweeps in log entries. */
@@ -126,6 +127,9 @@ public final class SweepMachine implements Machine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     try (StorageSnapshot moment = context.view().moment()) {
+      if (query.equals(DatabaseSize.QUERY.payload())) {
+        return DatabaseSize.RESULT.encode(DatabaseSize.of(moment));
+      }
       return RuleCheck.Page.LAYOUT.encode(
           RuleCheck.LAYOUT.decode(query).run(moment, context.ownership().rule()));
     }
@@ -133,6 +137,6 @@ public final class SweepMachine implements Machine {
 
   @Override
   public int queryLevel(Bytes query) {
-    return Ownership.LEVEL;
+    return query.equals(DatabaseSize.QUERY.payload()) ? SlotRule.PINS_LEVEL : Ownership.LEVEL;
   }
 }

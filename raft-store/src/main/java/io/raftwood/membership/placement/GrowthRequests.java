@@ -10,6 +10,7 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.GrowthPlanner;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.cluster.machine.GuardMachine;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
  * Turns an operator's growth request into a command for the meta group: plans it on the newest map,
  * and again if the map has moved on meanwhile. Runs on any node.
  */
-public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaGroupAccess meta)
+public record GrowthRequests(
+    ClusterDirectory directory, Surveyor surveyor, CensusTaker censuses, MetaGroupAccess meta)
     implements GrowthAdmin {
   private static final int REPETITIONS_MAX = 5;
 
@@ -44,6 +46,11 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
   @Override
   public CompletableFuture<Survey> look() {
     return CompletableFuture.completedFuture(null).thenCompose(now -> surveyor.survey(map()));
+  }
+
+  @Override
+  public CompletableFuture<Census> census() {
+    return CompletableFuture.completedFuture(null).thenCompose(now -> censuses.take());
   }
 
   @Override

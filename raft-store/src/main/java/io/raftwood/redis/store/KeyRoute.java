@@ -49,10 +49,10 @@ final class KeyRoute implements RoutingKey {
   }
 
   /** Whether the keys' slots are undecided, because the slot rule is being changed. */
-  boolean awaitsRule() {
+  boolean awaitsRule(boolean divisible) {
     SlotRule next = groups.nextRule();
     return !next.equals(rule)
-        && (common(all, next).isPresent()
+        && ((!divisible && common(all, next).isPresent())
             || (next.hashTags() != rule.hashTags()
                 && footprint.keys().stream()
                     .anyMatch(key -> SlotRule.HASH_TAGS.tagOf(key.name()).isPresent())));

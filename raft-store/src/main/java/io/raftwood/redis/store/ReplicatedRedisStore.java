@@ -118,7 +118,7 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   private CompletableFuture<Replicated<RedisReply>> divide(
       RedisCommand command, KeyRoute route, RequestOptions options) {
-    if (route.awaitsRule()) {
+    if (route.awaitsRule(DividedCommand.isDivisible(command, policy.dividesWrites()))) {
       return CompletableFuture.failedFuture(new GroupUnavailableException(SlotRule.CHANGING));
     }
     if (command instanceof RedisTransaction calls

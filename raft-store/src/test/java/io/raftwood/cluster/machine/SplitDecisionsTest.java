@@ -2,6 +2,7 @@ package io.raftwood.cluster.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.Sharding;
@@ -10,15 +11,20 @@ import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.growth.Census;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +140,61 @@ class SplitDecisionsTest {
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
     assertThat(map().sharding().ruleChange().isInProgress()).isFalse();
     assertThat(map().sharding().slotEpoch()).isEqualTo(2);
+  }
+
+  @Test
+  void aPinHoldsBackOnlyTheKeysThatChangeTheirGroup() {
+    ClusterCommand pin = new ClusterCommand.SetPins(Map.of(3, 700), Set.of());
+    assertThat(ClusterCommandCodec.level(ClusterCommandCodec.encode(pin)))
+        .isEqualTo(SlotRule.PINS_LEVEL);
+    apply(pin);
+    apply(new ClusterCommand.RuleChecked(1, ""));
+    assertThat(apply(pin)).isEqualTo(new ClusterResult.Accepted(map().epoch(), false));
+    assertRefused(new SplitStep.Begin(PARENT, 50));
+    assertThat(apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false)))
+        .isInstanceOf(ClusterResult.InvalidPlacement.class);
+    assertThat(List.of(groupOf(3, "a"), groupOf(3, "zz"), groupOf(4, "a")))
+        .containsExactly("none", "data-1", PARENT);
+    apply(new ClusterCommand.RuleChecked(2, ""));
+    assertThat(groupOf(3, "a")).isEqualTo("data-1");
+  }
+
+  @Test
+  void aPinOutlivesACancelledUnpinAndAChangeOfHashTags() {
+    ClusterCommand pin = new ClusterCommand.SetPins(Map.of(3, 700), Set.of());
+    apply(pin);
+    passChecks();
+    apply(new ClusterCommand.SetPins(Map.of(), Set.of(3)));
+    apply(pin);
+    passChecks();
+    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false));
+    passChecks();
+    assertThat(map().sharding().rule()).isEqualTo(SlotRule.HASH_TAGS.withPin(3, 700));
+  }
+
+  @Test
+  void pinsOfEmptyDatabasesSpreadOverGroupsAndTheirFutureHalves() {
+    for (int database : List.of(1, 2, 3, 4, 2)) {
+      int slot = new Census(map(), List.of(), List.of()).slotFor(database, Optional.empty());
+      apply(new ClusterCommand.SetPins(Map.of(database, slot), Set.of()));
+      passChecks();
+    }
+    assertThat(map().sharding().rule().pins()).isEqualTo(Map.of(1, 0, 2, 512, 3, 256, 4, 768));
+  }
+
+  private void passChecks() {
+    while (map().sharding().ruleChange().isInProgress()) {
+      apply(new ClusterCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
+    }
+  }
+
+  private String groupOf(int database, String key) {
+    ClusterDirectory directory = new ClusterDirectory();
+    directory.offer(map());
+    return directory
+        .groupOf(new DatabaseKey(database, Bytes.utf8(key)))
+        .map(GroupRecord::name)
+        .orElse("none");
   }
 
   private List<SplitStep> steps(int cut) {

@@ -75,12 +75,36 @@ class RuleCheckTest {
     assertThat(group.call("eval_ro", script, "0", "{zz}1").toString()).contains("CROSSSLOT");
   }
 
+  @Test
+  void aPinIsCheckedAgainstTheNamesOfItsDatabaseAlone() {
+    group.callIn(7, Stream.of("set", "zz", "v").map(Bytes::utf8).toList());
+    SlotRule pinned = SlotRule.WHOLE_NAME.withPin(7, 5);
+    assertThat(obstacle(pinned, pinned.withPin(7, 511).withPin(8, 512))).isEmpty();
+    assertThat(obstacle(pinned, pinned.withHashTags(true))).isEmpty();
+    assertThat(obstacle(pinned, pinned.withPin(7, 512))).startsWith("the key 'zz' of database 7");
+    assertThat(obstacle(pinned, pinned.withoutPin(7))).startsWith("the key 'zz' of database 7");
+  }
+
+  @Test
+  void theFenceOfAnUnpinStopsScriptsThatRelyOnThePin() {
+    group.apply(
+        new KernelCommand.AdoptRule(
+                LOWER, SlotRule.WHOLE_NAME.withPin(7, 5), 1, SlotRule.WHOLE_NAME)
+            .toCommand());
+    String script = "redis.call('select',7) return redis.call(unpack(ARGV))";
+    assertThat(group.call("eval_ro", script, "0", "get", "a")).isEqualTo(RedisReply.NIL);
+    assertThat(group.call("eval_ro", script, "0", "get", "zz").toString()).contains("CROSSSLOT");
+    assertThat(group.call("eval_ro", script, "0", "dbsize").toString()).contains("CROSSSLOT");
+  }
+
   private String obstacle() {
+    return obstacle(SlotRule.WHOLE_NAME, SlotRule.HASH_TAGS);
+  }
+
+  private String obstacle(SlotRule present, SlotRule next) {
     RuleCheck.Page page = new RuleCheck.Page("", Bytes.EMPTY);
     do {
-      page =
-          new RuleCheck(LOWER, SlotRule.HASH_TAGS, page.next())
-              .run(group.tablet(), SlotRule.WHOLE_NAME);
+      page = new RuleCheck(LOWER, next, page.next()).run(group.tablet(), present);
     } while (!page.next().isEmpty());
     return page.obstacle();
   }

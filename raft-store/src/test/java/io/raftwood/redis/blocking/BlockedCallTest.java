@@ -47,9 +47,16 @@ class BlockedCallTest {
     private volatile boolean gone;
 
     Client(String node, String command) {
+      this(node, 0, command);
+    }
+
+    Client(String node, int database, String command) {
       store = cluster.store(node);
       List<Bytes> arguments = Stream.of(command.split(" ")).map(Bytes::utf8).toList();
-      BlockingCall parsed = CommandTable.parse(arguments).flatMap(BlockingCall::of).orElseThrow();
+      BlockingCall parsed =
+          CommandTable.parse(arguments.get(0).toUtf8(), arguments, database)
+              .flatMap(BlockingCall::of)
+              .orElseThrow();
       call = new BlockedCall(store.blocking().orElseThrow(), parsed, this);
       response = CompletableFuture.supplyAsync(call::start, ioThread).thenCompose(begun -> begun);
     }
@@ -174,6 +181,28 @@ class BlockedCallTest {
             () -> write.get().thenRun(() -> cluster.split(CUT)).thenCompose(done -> unknown()));
     assertThat(new Client("n2", call).reply()).contains(reply);
     awaitSettled(left);
+  }
+
+  @Test
+  void waitsAndReceiptsOfAPinnedDatabaseGoWithItsPin() {
+    int pinned = InMemoryBlocking.PINNED;
+    Client waiting = new Client("n3", pinned, "blpop a y 0").blocked();
+    cluster.call(pinned, "rpush p a b c");
+    BlockingReply undelivered = new Client("n2", pinned, "blpop p 0").response.join();
+    cluster.nextTake(
+        write ->
+            () ->
+                write
+                    .get()
+                    .thenRun(() -> cluster.split(CUT))
+                    .thenRun(cluster::receipts)
+                    .thenCompose(trimmed -> unknown()));
+    assertThat(new Client("n2", pinned, "blmove p r left left 0").reply()).isEqualTo("b");
+    undelivered.receipt().orElseThrow().putBack();
+    cluster.call(pinned, "rpush a job");
+    assertThat(waiting.reply()).isEqualTo("a job");
+    awaitSettled("");
+    assertThat(text(cluster.call(pinned, "lrange p 0 -1"))).isEqualTo("a c");
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -127,6 +128,11 @@ public final class BackupHandler {
     fields.put("firstSlot", view.slots().from());
     fields.put("endSlot", view.slots().to());
     fields.put("hashTags", view.rule().hashTags());
+    if (!view.rule().pins().isEmpty()) {
+      Map<String, Integer> pins = new TreeMap<>();
+      view.rule().pins().forEach((database, slot) -> pins.put(database.toString(), slot));
+      fields.put("pins", pins);
+    }
     fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
     return fields;
   }

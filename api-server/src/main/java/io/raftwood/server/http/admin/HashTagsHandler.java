@@ -41,14 +41,22 @@ public record HashTagsHandler(ClusterAdmin admin) {
   }
 
   private static Reply json(Sharding sharding) {
-    RuleChange change = sharding.ruleChange();
+
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("enabled", sharding.rule().hashTags());
-    fields.put("changing", change.pins().isEmpty() && change.isInProgress());
+    fields.putAll(progress(sharding.ruleChange(), false));
+    return AdminHandler.json(fields);
+  }
+
+  /** How far the last change of the pins has come, or that of the hash tags. */
+  static Map<String, Object> progress(RuleChange change, boolean ofPins) {
+    boolean meant = change.pins().isPresent() == ofPins;
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("changing", meant && change.isInProgress());
     fields.put("version", change.version());
-    if (change.pins().isEmpty() && !change.obstacle().isEmpty()) {
+    if (meant && !change.obstacle().isEmpty()) {
       fields.put("obstacle", change.obstacle());
     }
-    return AdminHandler.json(fields);
+    return fields;
   }
 }

@@ -17,6 +17,7 @@ import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.server.client.LongReads;
@@ -30,9 +31,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * {@code admin/restore/...} and {@code admin/import}: put the items of backups and imports into the
@@ -42,6 +47,7 @@ public final class RestoreHandler {
   /** Revisions go on from that of a backup, and must never overflow. */
   private static final long REVISION_MAX = 1L << 62;
 
+  private static final Pattern PIN = Pattern.compile("([1-9]|1[0-5]):([0-9]{1,4})");
   private static final int RECORDS = 1;
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
 
@@ -72,7 +78,7 @@ public final class RestoreHandler {
     Bytes id = id(call);
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
-    SlotRule rule = slotRule(call);
+    SlotRule rule = slotRule(call).withPins(pins(call), Set.of());
     // The rule changes only once the cluster has proved empty.
     call.respondFrom(
         reads,
@@ -84,6 +90,22 @@ public final class RestoreHandler {
                         begun.status() == RestoreResult.Status.DONE
                             ? adopt(rule, id, call)
                             : CompletableFuture.completedFuture(reply(begun))));
+  }
+
+  private Map<Integer, Integer> pins(ApiExchange call) {
+    Map<Integer, Integer> pins = new TreeMap<>();
+    for (String pin :
+        AdminParameters.optional(call, "pins")
+            .map(all -> List.of(all.split(",", -1)))
+            .orElse(List.of())) {
+      Matcher parts = PIN.matcher(pin);
+      if (!parts.matches() || Integer.parseInt(parts.group(2)) >= Slot.COUNT) {
+        throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "pins");
+      }
+      DatabasesHandler.requireLevel(admin);
+      pins.put(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
+    }
+    return pins;
   }
 
   private SlotRule slotRule(ApiExchange call) {

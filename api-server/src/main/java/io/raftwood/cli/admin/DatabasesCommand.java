@@ -1,0 +1,178 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.node.TextTable;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code raftwood admin databases [pin|unpin N]}. */
+@Command(
+    name = "databases",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Lists the Redis databases in use, with their keys, estimated size and groups.",
+      "A pinned database lies whole in one group, so its requests can use any keys together."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  raftwood admin databases",
+      "  raftwood admin databases pin 3",
+      "  raftwood admin databases pin 4 --group data-2"
+    })
+final class DatabasesCommand implements Callable<Integer> {
+  private static final String PATH = "/admin/databases";
+  private static final String CONDITION =
+      "It is refused if a stored key would have to change its group.";
+
+  @Spec private CommandSpec spec;
+  @Mixin private AdminOptions options = new AdminOptions();
+
+  /** The arguments that {@code pin} and {@code unpin} share. */
+  static final class Change {
+    @Parameters(paramLabel = "N", description = "The database, 1 to 15.")
+    private int database;
+
+    @Option(
+        names = "--force",
+        description = "Go on although requests that were seen would then span groups.")
+    private boolean force;
+
+    String query() {
+      if (database < 1 || database > 15) {
+        throw CommandFailedException.usage("only databases 1 to 15 can be pinned, not " + database);
+      }
+      return "?database=" + database + "&force=" + force;
+    }
+  }
+
+  @Override
+  public Integer call() {
+    JSONObject status = new RuleClient(new AdminClient(options), PATH).status();
+    print(options.json() ? status.toString() : table(status));
+    List<String> unavailable = status.getList("unavailable", String.class);
+    if (!unavailable.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          "the list lacks the keys of unavailable groups: " + String.join(", ", unavailable));
+    }
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "pin",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Keeps a database whole in one group, also when the cluster grows.",
+        CONDITION
+      },
+      footer = {"", RuleClient.EXIT_CODES})
+  int pin(
+      @Mixin Change change,
+      @Option(
+              names = "--group",
+              paramLabel = "GROUP",
+              description =
+                  "The group. Default: the one that has its keys, or the one with the fewest pins.")
+          Optional<String> group,
+      @Option(
+              names = "--slot",
+              paramLabel = "SLOT",
+              description = "The slot, 0 to 1023. No split separates databases with the same slot.")
+          Optional<Integer> slot,
+      @Mixin AdminOptions asked) {
+    if (group.isPresent() && slot.isPresent()) {
+      throw CommandFailedException.usage("give --group or --slot, not both");
+    }
+    if (slot.filter(number -> number < 0 || number > 1023).isPresent()) {
+      throw CommandFailedException.usage("--slot must be within 0 to 1023");
+    }
+    String place =
+        group
+            .map(name -> "&group=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+            .or(() -> slot.map(number -> "&slot=" + number))
+            .orElse("");
+    return change(
+        "pin" + change.query() + place,
+        change.database,
+        asked,
+        database ->
+            database.getBooleanValue("pinned")
+                && group.stream().allMatch(database.getString("group")::equals)
+                && slot.stream().allMatch(database.getInteger("slot")::equals));
+  }
+
+  @Command(
+      name = "unpin",
+      mixinStandardHelpOptions = true,
+      description = {"Lets a database spread over all groups.", CONDITION},
+      footer = {"", RuleClient.EXIT_CODES})
+  int unpin(@Mixin Change change, @Mixin AdminOptions asked) {
+    return change(
+        "unpin" + change.query(),
+        change.database,
+        asked,
+        database -> !database.getBooleanValue("pinned"));
+  }
+
+  private int change(String request, int number, AdminOptions asked, Predicate<JSONObject> done) {
+    JSONObject status = new RuleClient(new AdminClient(asked), PATH).change(request);
+    JSONObject database =
+        status.getList("databases", JSONObject.class).stream()
+            .filter(one -> one.getIntValue("database") == number)
+            .findFirst()
+            .orElseGet(JSONObject::new);
+    String state =
+        database.getBooleanValue("pinned")
+            ? "pinned to " + database.getString("group") + " (slot " + database.get("slot") + ")"
+            : "unpinned";
+    if (!done.test(database)) {
+      throw new CommandFailedException(
+          ExitCode.CONFLICT,
+          "database "
+              + number
+              + " stays "
+              + state
+              + ": "
+              + status.getOrDefault("obstacle", "another change came in between"));
+    }
+    print(asked.json() ? status.toString() : "database " + number + " is " + state);
+    return ExitCode.OK;
+  }
+
+  private static String table(JSONObject status) {
+    TextTable table = new TextTable("DATABASE", "KEYS", "SIZE", "PIN", "GROUPS");
+    for (JSONObject database : status.getList("databases", JSONObject.class)) {
+      String holders =
+          database.getList("groups", JSONObject.class).stream()
+              .map(part -> part.getString("group"))
+              .collect(Collectors.joining(","));
+      table.add(
+          database.get("database"),
+          database.get("keys"),
+          StatusReport.size(database.getLongValue("bytes")),
+          database.getBooleanValue("pinned") ? "slot " + database.get("slot") : "-",
+          database.getOrDefault("group", holders.isEmpty() ? "-" : holders));
+    }
+    return (table + (status.getBooleanValue("changing") ? "a pin is being changed" : "")).strip();
+  }
+
+  private void print(String text) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(text);
+    out.flush();
+  }
+}

@@ -1,0 +1,150 @@
+package io.raftwood.server.http.admin;
+
+import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.SlotRules;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.growth.Census;
+import io.raftwood.cluster.growth.DatabaseUsage;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Route;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** {@code admin/databases}: lists, pins and unpins Redis databases. Runs on I/O threads. */
+public record DatabasesHandler(ClusterAdmin admin) {
+  public List<Route> routes() {
+    return List.of(
+        route("GET", "", call -> status()),
+        route("POST", "/pin", this::pin),
+        route("POST", "/unpin", this::unpin));
+  }
+
+  private Route route(
+      String method, String path, Function<ApiExchange, CompletableFuture<Reply>> request) {
+    return Route.only(
+        method,
+        "admin/databases" + path,
+        OutcomeGroup.ADMIN,
+        call -> {
+          requireLevel(admin);
+          call.respondWhen(
+              GrowthHandler.orRefusal(request.apply(call), Outcome.CHANGE_REFUSED), reply -> reply);
+        });
+  }
+
+  static void requireLevel(ClusterAdmin admin) {
+    if (admin.levels().level() < SlotRule.PINS_LEVEL) {
+      throw new RequestRefusedException(
+          Outcome.LEVEL_TOO_LOW,
+          "pins need feature level %d; 'raftwood admin level' says what is missing"
+              .formatted(SlotRule.PINS_LEVEL));
+    }
+  }
+
+  private CompletableFuture<Reply> pin(ApiExchange call) {
+    int database = database(call);
+    Optional<String> group =
+        call.query().mentions("group")
+            ? Optional.of(AdminParameters.required(call, "group"))
+            : Optional.empty();
+    boolean exact = call.query().mentions("slot");
+    if (exact && group.isPresent()) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "slot");
+    }
+    CompletableFuture<Integer> chosen =
+        exact
+            ? CompletableFuture.completedFuture(
+                (int) AdminParameters.number(call, "slot", Slot.COUNT - 1))
+            : admin.growth().census().thenApply(census -> census.slotFor(database, group));
+    return change(
+        call,
+        chosen.thenApply(slot -> new ClusterCommand.SetPins(Map.of(database, slot), Set.of())));
+  }
+
+  private CompletableFuture<Reply> unpin(ApiExchange call) {
+    return change(
+        call,
+        CompletableFuture.completedFuture(
+            new ClusterCommand.SetPins(Map.of(), Set.of(database(call)))));
+  }
+
+  private static int database(ApiExchange call) {
+    int database = (int) AdminParameters.number(call, "database", KvLimits.DATABASES - 1);
+    if (database == 0) {
+      throw new RequestRefusedException(
+          Outcome.CHANGE_REFUSED,
+          "database 0 shares its slots with the hustdb API and cannot be pinned: use one of 1 to 15");
+    }
+    return database;
+  }
+
+  private CompletableFuture<Reply> change(
+      ApiExchange call, CompletableFuture<ClusterCommand.SetPins> planned) {
+    boolean force = ChangeHandler.force(call);
+    Deadline deadline = call.deadline();
+    return planned
+        .thenCompose(pins -> new SlotRules(admin).begin(pins, force, deadline))
+        .thenCompose(
+            refusal ->
+                refusal.isPresent()
+                    ? CompletableFuture.completedFuture(
+                        Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
+                    : status());
+  }
+
+  private CompletableFuture<Reply> status() {
+    return admin.growth().census().thenApply(DatabasesHandler::json);
+  }
+
+  private static Reply json(Census census) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(
+        "databases",
+        IntStream.range(0, KvLimits.DATABASES)
+            .filter(
+                database ->
+                    database == 0
+                        || !census.of(database).isEmpty()
+                        || census.homeOf(database).isPresent())
+            .mapToObj(database -> fields(census, database))
+            .toList());
+    fields.put("unavailable", census.unavailable());
+    fields.putAll(HashTagsHandler.progress(census.map().sharding().ruleChange(), true));
+    return AdminHandler.json(fields);
+  }
+
+  private static Map<String, Object> fields(Census census, int database) {
+    List<DatabaseUsage> parts = census.of(database);
+    Map<String, Object> fields = sums("database", database, parts);
+    OptionalInt pin = census.map().sharding().rule().pinOf(database);
+    fields.put("pinned", pin.isPresent());
+    pin.ifPresent(slot -> fields.put("slot", slot));
+    census.homeOf(database).ifPresent(group -> fields.put("group", group.name()));
+    fields.put(
+        "groups", parts.stream().map(part -> sums("group", part.group(), List.of(part))).toList());
+    return fields;
+  }
+
+  private static Map<String, Object> sums(String name, Object value, List<DatabaseUsage> parts) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(name, value);
+    fields.put("keys", parts.stream().mapToLong(DatabaseUsage::keys).sum());
+    fields.put("bytes", parts.stream().mapToLong(DatabaseUsage::bytes).sum());
+    return fields;
+  }
+}
