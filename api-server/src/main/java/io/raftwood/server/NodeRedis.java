@@ -20,7 +20,10 @@ import io.raftwood.redis.store.KeyedWrites;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
+import io.raftwood.redis.tracking.Invalidator;
+import io.raftwood.redis.tracking.TrackingTable;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.HttpEndpoint;
@@ -94,7 +97,8 @@ final class NodeRedis {
             ConfigTranslation.redis(config, identity),
             http.shared(),
             store(config, router, keys, groups),
-            pubSub,
+            new RedisEndpoint.Pushes(
+                pubSub, invalidator(groups, http.shared().replies().account())),
             () -> router.bundle(keys),
             view(),
             node.registry);
@@ -129,6 +133,21 @@ final class NodeRedis {
                 node.runtime.ticker()));
     node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(made));
     return made;
+  }
+
+  /** The table gets a sixth of the memory for clients, which is a sixteenth of the heap. */
+  private Invalidator invalidator(KvGroups groups, ByteBudget memory) {
+    TrackingTable table =
+        new TrackingTable(
+            memory.limit() / 6,
+            bytes -> {
+              if (bytes > 0) {
+                memory.acquire(bytes);
+              } else {
+                memory.release(-bytes);
+              }
+            });
+    return new Invalidator(table, events, groups, Invalidator.Timing.DEFAULT);
   }
 
   private NodeView view() {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages across three nodes and two data groups, while the leader stops and starts again. */
+/**
+ * Messages and invalidations across three nodes and two data groups, while the leader stops and
+ * starts again.
+ */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
 @Tag("long")
@@ -46,6 +49,7 @@ class PubSubClusterTest {
         assertThat(listener.ask("SUBSCRIBE", "news")).endsWith(":1\r\n");
         assertEveryGroupPublishes(publisher, List.of(doomed, listener));
 
+        assertCachesAreInvalidated(publisher, leader + 1);
         cluster.stop(leader);
         assertThat(doomed.rest()).isEmpty();
         assertNoGap(publisher, listener);
@@ -73,6 +77,22 @@ class PubSubClusterTest {
     }
     assertThat(publisher.ask("SINTER", KEY_OF_EACH_GROUP.get(0), KEY_OF_EACH_GROUP.get(1)))
         .startsWith("-CROSSSLOT");
+  }
+
+  /** The last write of each group shows that the client's own ones before it were not reported. */
+  private void assertCachesAreInvalidated(RespClient writer, int node) throws IOException {
+    try (RespClient cache = connect(node)) {
+      cache.ask("HELLO", "3");
+      assertThat(cache.ask("CLIENT", "TRACKING", "ON", "BCAST", "NOLOOP")).isEqualTo("+OK\r\n");
+      assertThat(cache.ask("SET", "b", "1")).isEqualTo("+OK\r\n");
+      cache.send("INCR b\r\nINCR qb\r\nEVAL \"return redis.call('incr', KEYS[1])\" 1 b\r\n");
+      assertThat(cache.reply() + cache.reply() + cache.reply()).isEqualTo(":2\r\n:1\r\n:3\r\n");
+      cache.send("BLPOP none 0\r\n");
+      for (String key : KEY_OF_EACH_GROUP) {
+        writer.ask("SET", key, "1");
+        assertThat(cache.reply()).isEqualTo(">2\r\n$10\r\ninvalidate\r\n" + request(key));
+      }
+    }
   }
 
   /** Each acknowledged message arrives, in order; one whose outcome is unknown may come between. */

@@ -1,17 +1,23 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 
 /**
  * A keyspace event: what a command or expiry did to one Redis key of any type. It names no
  * elements.
  *
  * @param type {@link #STRING}, or the number of the object's type
+ * @param origin identifies the command to the node that sent it; 0 = unknown
  */
-public record KeyEvent(int database, Bytes key, int type, EventName name, ChangePosition next)
+public record KeyEvent(
+    int database, Bytes key, int type, EventName name, long origin, ChangePosition next)
     implements Event {
   /** The {@link #type} of what is no object. */
   public static final int STRING = 0;
+
+  /** The feature level from which events have an {@link #origin}. */
+  public static final int ORIGIN_LEVEL = FeatureLevel.RELEASE_1_1;
 
   /** Converts a change of the kind {@link ChangeKind#OBJECT}. */
   public static KeyEvent of(Change change) {
@@ -20,6 +26,7 @@ public record KeyEvent(int database, Bytes key, int type, EventName name, Change
         change.name(),
         (int) (change.version() & 0xff),
         nameOf(change.version()),
+        change.expiryMillis(),
         change.next());
   }
 
@@ -28,9 +35,11 @@ public record KeyEvent(int database, Bytes key, int type, EventName name, Change
     return Bytes.of(database);
   }
 
-  static ChangeLayout.Content content(int database, EventName name, int type, Bytes key) {
+  static ChangeLayout.Content content(
+      int database, EventName name, int type, Bytes key, long origin) {
     ChangeTarget what = new ChangeTarget(ChangeKind.OBJECT, table(database), key);
-    return new ChangeLayout.Content(what, name.number() << Byte.SIZE | type, 0, Bytes.EMPTY, 0);
+    return new ChangeLayout.Content(
+        what, name.number() << Byte.SIZE | type, origin, Bytes.EMPTY, 0);
   }
 
   static EventName nameOf(long version) {

@@ -15,6 +15,8 @@ public final class PendingChanges implements ChangeSink {
   private final ChangeBuffer events = new ChangeBuffer();
   private final boolean wanted;
   private boolean eventsWanted;
+  private boolean originsWanted;
+  private long origin;
   private boolean published;
   private Optional<ChangeTarget> restored = Optional.empty();
 
@@ -35,6 +37,12 @@ public final class PendingChanges implements ChangeSink {
   /** The next commands are applied at this feature level. */
   public void atLevel(int level) {
     eventsWanted = wanted && level >= Event.LEVEL;
+    originsWanted = level >= KeyEvent.ORIGIN_LEVEL;
+  }
+
+  /** The next events have this {@link KeyEvent#origin}. */
+  public void from(long commandOrigin) {
+    origin = originsWanted ? commandOrigin : 0;
   }
 
   /**
@@ -66,7 +74,7 @@ public final class PendingChanges implements ChangeSink {
   @Override
   public void event(int database, EventName name, int type, Bytes key) {
     if (eventsWanted) {
-      ChangeLayout.Content content = KeyEvent.content(database, name, type, key);
+      ChangeLayout.Content content = KeyEvent.content(database, name, type, key, origin);
       if (name != EventName.RESTORE || isNewlyRestored(content.what())) {
         events.add(name, content);
       }

@@ -1,5 +1,6 @@
 package io.raftwood.kv;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
@@ -88,6 +89,12 @@ public interface KvGroups {
   /** Queries {@code group}, on any replica that the consistency in {@code options} allows. */
   CompletableFuture<Replicated<KvResult>> query(
       String group, KvQuery query, RequestOptions options);
+
+  /** The revision of {@code group}, which observing any record returns, even an absent one. */
+  default CompletableFuture<Long> revision(String group, RequestOptions options) {
+    return query(group, new KvQuery.Observe(RecordId.key(Bytes.of(0))), options)
+        .thenApply(response -> ((KvResult.Observed) response.value()).revision());
+  }
 
   /**
    * Queries the replica of {@code group} on {@code node}: once it has reached a read index if the

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /**
  * The options of a request.
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
  * @param plannedAt the cluster's slot epoch, if the request relies on the groups of that time. It
  *     fails with {@code SlotsMovedException} if its group has split since; any other request
  *     follows its slot
+ * @param origins is told the {@link RetryKey#origin} of a write before that is sent
  */
 public record RequestOptions(
     ReadConsistency consistency,
@@ -27,7 +29,8 @@ public record RequestOptions(
     Optional<Bytes> idempotencyKey,
     Executor executor,
     Optional<Bundle> bundle,
-    OptionalInt plannedAt) {
+    OptionalInt plannedAt,
+    LongConsumer origins) {
   /** Options of a request that follows its slot. */
   public RequestOptions(
       ReadConsistency consistency,
@@ -43,7 +46,8 @@ public record RequestOptions(
         idempotencyKey,
         executor,
         bundle,
-        OptionalInt.empty());
+        OptionalInt.empty(),
+        origin -> {});
   }
 
   /** Options of a request without a bundle. */
@@ -65,13 +69,27 @@ public record RequestOptions(
         idempotencyKey,
         executor,
         Optional.empty(),
-        plannedAt);
+        plannedAt,
+        origins);
   }
 
   /** These options with another idempotency key. */
   public RequestOptions withKey(Optional<Bytes> key) {
     return new RequestOptions(
-        consistency, staleFallback, deadline, key, executor, bundle, plannedAt);
+        consistency, staleFallback, deadline, key, executor, bundle, plannedAt, origins);
+  }
+
+  /** These options for a client that wants to recognize the events of its own write. */
+  public RequestOptions withOrigins(LongConsumer listener) {
+    return new RequestOptions(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        plannedAt,
+        listener);
   }
 
   /** These options for a request that relies on the groups of {@code slotEpoch}. */
@@ -83,6 +101,7 @@ public record RequestOptions(
         idempotencyKey,
         executor,
         bundle,
-        OptionalInt.of(slotEpoch));
+        OptionalInt.of(slotEpoch),
+        origins);
   }
 }

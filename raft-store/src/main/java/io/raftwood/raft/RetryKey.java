@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
@@ -37,11 +38,27 @@ public record RetryKey(Bytes writer, long sequence) {
 
   /** The retry key that {@code key} is, if it is one. */
   public static Optional<RetryKey> of(Optional<Bytes> key) {
-    if (key.isEmpty() || key.get().length() != BYTES || !key.get().startsWith(MARK)) {
+    if (!isOne(key)) {
       return Optional.empty();
     }
     ByteReader reader = new ByteReader(key.get().slice(MARK.length()));
     return Optional.of(new RetryKey(reader.raw(WRITER_BYTES), reader.u64()));
+  }
+
+  private static boolean isOne(Optional<Bytes> key) {
+    return key.isPresent() && key.get().length() == BYTES && key.get().startsWith(MARK);
+  }
+
+  /**
+   * Identifies the command with {@code key} in its events; 0 if that is no retry key. A process has
+   * one sequence for all its writers, and their IDs begin with its random one.
+   */
+  public static long origin(Optional<Bytes> key) {
+    if (!isOne(key)) {
+      return 0;
+    }
+    ByteBuffer bytes = ByteBuffer.wrap(key.get().unsafeArray());
+    return bytes.getLong(MARK.length()) + bytes.getLong(BYTES - Long.BYTES);
   }
 
   /** As {@link Command#idempotencyKey}. */

@@ -43,6 +43,8 @@ public enum TestFault {
   DROP_ELEMENT,
   /** Now and then a published message is not delivered. */
   DROP_MESSAGE,
+  /** Now and then a change does not invalidate the caches of clients. */
+  DROP_INVALIDATION,
   /** Now and then an entry that a consumer group delivers does not become pending. */
   DROP_PENDING,
   /** A group serves requests whatever slot epoch they were routed by. */

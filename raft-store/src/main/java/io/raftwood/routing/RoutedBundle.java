@@ -282,7 +282,10 @@ final class RoutedBundle implements Bundle {
     return keys.get()
         .lend(
             RetryKey.PLAIN_LEVEL,
-            key -> router.write(first.owner(), command.withKey(key), options));
+            key -> {
+              options.origins().accept(RetryKey.origin(key));
+              return router.write(first.owner(), command.withKey(key), options);
+            });
   }
 
   private void ask(List<Asked<Query>> part) {

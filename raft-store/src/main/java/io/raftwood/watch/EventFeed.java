@@ -74,6 +74,12 @@ public interface EventFeed {
      */
     CompletableFuture<Void> begun();
 
+    /**
+     * Completes once the listener has had the events of {@code group} before {@code place}, or has
+     * been told of their loss. That may never be, so the caller has to give it a timeout.
+     */
+    CompletableFuture<Void> reached(String group, ChangePosition place);
+
     /** Unsubscribes. A call of the listener that has begun may still be running. */
     @Override
     void close();

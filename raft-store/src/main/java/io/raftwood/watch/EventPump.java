@@ -41,7 +41,10 @@ final class EventPump implements EventFeed.Following {
   /** The groups without a reader yet, because that of their parent has not reached the split. */
   private final Map<String, WatchedGroups.Origin> children = new HashMap<>();
 
+  private final List<Waiter> waiters = new ArrayList<>();
   private int slotEpoch;
+
+  private record Waiter(String group, ChangePosition place, CompletableFuture<Void> reached) {}
 
   private EventPump(
       NodeChanges feed,
@@ -83,6 +86,7 @@ final class EventPump implements EventFeed.Following {
   }
 
   private void advance() {
+    releaseWaiters();
     wake();
     later(this::advance, children.isEmpty() ? ADVANCE_MILLIS : RETRY_MILLIS);
   }
@@ -99,15 +103,29 @@ final class EventPump implements EventFeed.Following {
   }
 
   private void openIfReached(String child, WatchedGroups.Origin origin) {
-    Optional<ChangePosition> inParent =
-        Optional.ofNullable(readers.get(origin.parent())).flatMap(parent -> parent.position);
-    if (!closed && inParent.filter(place -> place.compareTo(origin.place()) >= 0).isPresent()) {
+    if (!closed && hasReached(origin.parent(), origin.place())) {
       Reader reader = new Reader(child, Optional.of(origin.place()));
       children.remove(child);
       readers.put(child, reader);
       reader.take(origin.place(), place -> listener.split(origin.parent(), child, place));
       reader.wake();
     }
+  }
+
+  private boolean hasReached(String group, ChangePosition place) {
+    return Optional.ofNullable(readers.get(group))
+        .flatMap(reader -> reader.position)
+        .filter(position -> position.compareTo(place) >= 0)
+        .isPresent();
+  }
+
+  private void releaseWaiters() {
+    for (Waiter waiter : waiters) {
+      if (hasReached(waiter.group(), waiter.place())) {
+        waiter.reached().complete(null);
+      }
+    }
+    waiters.removeIf(waiter -> waiter.reached().isDone());
   }
 
   private void checkBegun() {
@@ -129,6 +147,19 @@ final class EventPump implements EventFeed.Following {
   @Override
   public CompletableFuture<Void> begun() {
     return begun;
+  }
+
+  @Override
+  public CompletableFuture<Void> reached(String group, ChangePosition place) {
+    Waiter waiter = new Waiter(group, place, new CompletableFuture<>());
+    feed.thread()
+        .execute(
+            () -> {
+              waiters.add(waiter);
+              // Commands without events move the end of a ring, but wake nobody.
+              Optional.ofNullable(readers.get(group)).ifPresent(Reader::wake);
+            });
+    return waiter.reached();
   }
 
   @Override
@@ -185,6 +216,7 @@ final class EventPump implements EventFeed.Following {
                 } else if (!closed) {
                   take(found, then);
                   followSplits();
+                  releaseWaiters();
                   step();
                 }
               },

@@ -61,7 +61,7 @@ class EventsTest {
         .isEqualTo(expected.replaceAll("\\s", ""));
     assertThat(pending.events())
         .containsExactly(
-            new KeyEvent(3, KEY, 4, EventName.EXPIRE, new ChangePosition(7, 1)),
+            new KeyEvent(3, KEY, 4, EventName.EXPIRE, 0, new ChangePosition(7, 1)),
             new Message(
                 Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"), new ChangePosition(7, 2)));
     new TotalDecoder(EventsTest::decode, MalformedBytesException.class)

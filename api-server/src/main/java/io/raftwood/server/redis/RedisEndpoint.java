@@ -8,6 +8,7 @@ import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.ClientPorts;
@@ -25,6 +26,8 @@ import io.raftwood.server.redis.command.SentinelCommands;
 import io.raftwood.server.redis.command.ServerCommands;
 import io.raftwood.server.redis.command.Subcommands;
 import io.raftwood.server.redis.command.SubscribeCommands;
+import io.raftwood.server.redis.command.TrackingCommands;
+import io.raftwood.server.redis.command.TrackingMetrics;
 import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.server.redis.command.TransactionRunner;
 import io.raftwood.server.redis.connection.ClientRegistry;
@@ -76,6 +79,7 @@ public final class RedisEndpoint {
   private final RedisContext context;
   private final NodeView view;
   private final PubSub pubSub;
+  private final Invalidator invalidator;
   private final ClientRegistry clients;
   private final NodeScripts scripts = new NodeScripts();
 
@@ -99,6 +103,9 @@ public final class RedisEndpoint {
     }
   }
 
+  /** The sources of what clients are sent without a request. */
+  public record Pushes(PubSub pubSub, Invalidator invalidator) {}
+
   /**
    * Composes the endpoint; binds nothing yet.
    *
@@ -109,16 +116,18 @@ public final class RedisEndpoint {
       RedisSettings settings,
       SharedContext shared,
       RedisStore store,
-      PubSub pubSub,
+      Pushes pushes,
       Supplier<Bundle> bundles,
       NodeView node,
       PrometheusRegistry registry) {
     this.settings = settings;
-    this.pubSub = pubSub;
+    this.pubSub = pushes.pubSub();
+    this.invalidator = pushes.invalidator();
     this.clients = new ClientRegistry(shared);
     ByteBudget memory = shared.replies().account();
     pubSub.accountIn(memory::acquire, memory::release);
     new PubSubMetrics(pubSub).register(registry);
+    new TrackingMetrics(invalidator.table(), registry).register();
     this.view =
         new NodeView(
             () -> node.ready().getAsBoolean() && !shared.isLeaving(),
@@ -145,7 +154,10 @@ public final class RedisEndpoint {
       RedisStore store, SharedContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
-    own.add(ClientCommands.command(clients::sessions, clients::kill));
+    TrackingCommands tracking =
+        new TrackingCommands(
+            invalidator, view, clients::find, shared.settings().timeouts().request());
+    own.add(ClientCommands.command(clients::sessions, clients::kill, tracking));
     KeyspaceInfo.Sections info =
         InfoCommand.command(
             settings.version(), clients::sessions, metrics.statistics(), new PubSubMetrics(pubSub));

@@ -65,7 +65,8 @@ public final class RedisFuzzTarget implements AutoCloseable {
                     "127.0.0.1", RedisSettings.Ports.NONE, RedisSettings.Ports.NONE, "1.2.3"),
                 http.shared(),
                 (command, options) -> store.execute(command, options),
-                new InMemoryRedis().newPubSub("n1"),
+                new RedisEndpoint.Pushes(
+                    new InMemoryRedis().newPubSub("n1"), new InMemoryRedis().newInvalidator()),
                 new FakeRedisStore()::bundle,
                 new NodeView(() -> true, () -> false, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())

@@ -77,7 +77,7 @@ public final class TestRedis implements AutoCloseable {
             new RedisSettings("127.0.0.1", ports, ports, "1.2.3"),
             http.shared(),
             real.orElse(store),
-            data.newPubSub("n1"),
+            new RedisEndpoint.Pushes(data.newPubSub("n1"), data.newInvalidator()),
             store::bundle,
             new NodeView(() -> ready, () -> cutOff, () -> heard, expiredKeys::sum, () -> level),
             registry);

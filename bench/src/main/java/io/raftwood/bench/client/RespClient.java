@@ -93,11 +93,11 @@ public final class RespClient implements AutoCloseable {
   public String reply() throws IOException {
     String line = line();
     long count =
-        "$=*%>".indexOf(line.charAt(0)) < 0 ? 0 : Long.parseLong(line.substring(1).strip());
+        "$=*%>~".indexOf(line.charAt(0)) < 0 ? 0 : Long.parseLong(line.substring(1).strip());
     StringBuilder reply = new StringBuilder(line);
     switch (line.charAt(0)) {
       case '$', '=' -> reply.append(count < 0 ? "" : bytes((int) count + 2));
-      case '*', '%', '>' -> {
+      case '*', '%', '>', '~' -> {
         for (long left = line.charAt(0) == '%' ? 2 * count : count; left > 0; left--) {
           reply.append(reply());
         }

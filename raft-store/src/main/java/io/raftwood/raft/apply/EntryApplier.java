@@ -9,6 +9,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.Entry;
@@ -252,6 +253,7 @@ public final class EntryApplier {
         // The original of this retry may have been applied before the split.
         return stored.remembered(command).orElse(Committed.MOVED);
       }
+      changes.from(RetryKey.origin(command.idempotencyKey()));
       return command.family() == BundleCodec.FAMILY
           ? stored.remembered(command).orElseGet(() -> applyParts(command))
           : applyOne(command);
@@ -262,6 +264,7 @@ public final class EntryApplier {
       prefetch(batch, parts);
       List<Bytes> results = new ArrayList<>(parts.size());
       for (Command part : parts) {
+        changes.from(RetryKey.origin(part.idempotencyKey().or(bundle::idempotencyKey)));
         results.add(applyOne(part));
       }
       Bytes result = BundleCodec.results(results);

@@ -26,7 +26,10 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
     }
     return keys.lend(
         plain ? RetryKey.PLAIN_LEVEL : RetryKey.LEVEL,
-        retryKey -> client.write(key, family, command, options.withKey(retryKey)));
+        retryKey -> {
+          options.origins().accept(RetryKey.origin(retryKey));
+          return client.write(key, family, command, options.withKey(retryKey));
+        });
   }
 
   @Override

@@ -143,7 +143,8 @@ class PubSubTest {
     for (int i = 0; i < RedisLimits.KEYS_MAX; i++) {
       Bytes key = Bytes.utf8("session:" + (100_000_000_000L + i));
       synchronized (node) {
-        node.deliver(new KeyEvent(0, key, KeyEvent.STRING, EventName.SET, ChangePosition.FIRST), 1);
+        node.deliver(
+            new KeyEvent(0, key, KeyEvent.STRING, EventName.SET, 0, ChangePosition.FIRST), 1);
       }
     }
     assertThat(client.waiting()).isEqualTo(2 * RedisLimits.KEYS_MAX);

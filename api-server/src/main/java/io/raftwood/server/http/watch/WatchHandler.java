@@ -7,9 +7,6 @@ import io.raftwood.cache.CacheStore;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.KvQuery;
-import io.raftwood.kv.KvResult;
-import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
@@ -31,8 +28,6 @@ import java.util.function.Function;
 
 /** {@code watch}: the changes that match a client's filter. Runs on I/O threads. */
 public final class WatchHandler {
-  /** Observing any record, even an absent one, returns its group's revision. */
-  private static final KvQuery ANY = new KvQuery.Observe(RecordId.key(Bytes.of(0)));
 
   private static final CacheQuery ANY_CACHED = new CacheQuery.TimeLeft(Bytes.of(0));
 
@@ -105,9 +100,8 @@ public final class WatchHandler {
   private CompletableFuture<ChangePosition> read(String group, Executor executor) {
     RequestOptions options = linearizable(executor);
     return groups
-        .query(group, ANY, options)
-        .thenApply(
-            response -> ChangePosition.behind(((KvResult.Observed) response.value()).revision()))
+        .revision(group, options)
+        .thenApply(ChangePosition::behind)
         .thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
   }
 

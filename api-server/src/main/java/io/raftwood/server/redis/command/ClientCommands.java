@@ -29,7 +29,7 @@ public final class ClientCommands {
 
   /** The command; {@code sessions} are all connections of this node, {@code close} ends one. */
   public static LocalCommand command(
-      Supplier<Collection<Session>> sessions, Consumer<Session> close) {
+      Supplier<Collection<Session>> sessions, Consumer<Session> close, TrackingCommands tracking) {
     ClientCommands commands = new ClientCommands(sessions);
     Stream<LocalCommand> more =
         Stream.of(
@@ -37,12 +37,15 @@ public final class ClientCommands {
             LocalCommand.admin("client|list", -2, commands::list),
             LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
             LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
-            LocalCommand.of("client|getredir", 2, (session, arguments) -> out -> out.number(-1)),
             // No-ops: clients are never evicted, and keys have no LRU order.
             LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
-            LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK),
-            LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
-    return Subcommands.of("client", false, Stream.concat(own(), more).toArray(LocalCommand[]::new));
+            LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK));
+    return Subcommands.of(
+        "client",
+        false,
+        Stream.of(own(), more, tracking.all().stream())
+            .flatMap(each -> each)
+            .toArray(LocalCommand[]::new));
   }
 
   /** The command on the Sentinel port, where it needs no user and concerns only the caller. */
@@ -109,12 +112,5 @@ public final class ClientCommands {
     String lines =
         sessions.get().stream().map(each -> each.line() + "\n").collect(Collectors.joining());
     return out -> out.text(lines);
-  }
-
-  private static Reply tracking(Session session, List<Bytes> arguments) {
-    if (Arguments.lower(arguments.get(2)).equals("off")) {
-      return OK;
-    }
-    throw LocalCommand.refused("CLIENT TRACKING is not supported: turn off client-side caching");
   }
 }

@@ -122,7 +122,7 @@ public final class TransactionCommands {
     if (ended.changed()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
-    List<ParsedRequest> calls = resolve(session.scratch(), ended.calls());
+    List<ParsedRequest> calls = resolve(session, ended.calls());
     reserve(session, calls);
     List<ParsedRequest> ofData = calls.stream().filter(call -> call.data().isPresent()).toList();
     // The user may have lost a role since the requests were queued.
@@ -143,12 +143,14 @@ public final class TransactionCommands {
   /**
    * Binds each request to the database selected at its position, and to a form that never waits.
    */
-  private static List<ParsedRequest> resolve(Session scratch, List<ParsedRequest> calls) {
+  private static List<ParsedRequest> resolve(Session session, List<ParsedRequest> calls) {
+    Session scratch = session.scratch();
     List<ParsedRequest> resolved = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
       resolved.add(
           switch (call.name()) {
             case "select" -> call.with(decideSelect(scratch, call));
+            case "client" -> TrackingCommands.inTransaction(session, call);
             case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
             default -> call.in(scratch.database());
           });

@@ -18,7 +18,9 @@ public record TransactionRunner(RedisStore store, SharedContext shared) {
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     store.countTogether("multi", calls);
-    return store
+    return session
+        .tracking()
+        .store(store)
         .execute(calls, shared.options(session.executor(), Optional.empty()))
         .thenApply(
             done -> {

@@ -10,7 +10,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.xnio.XnioIoThread;
@@ -27,7 +29,9 @@ public final class ClientRegistry {
 
   private final SharedContext shared;
   private final Map<Long, ClientConnection> connections = new ConcurrentHashMap<>();
-  private final AtomicLong lastId = new AtomicLong();
+
+  /** Begins at random: behind a proxy, an ID from another node must not name a connection here. */
+  private final AtomicLong lastId = new AtomicLong(ThreadLocalRandom.current().nextInt(1 << 30));
 
   public ClientRegistry(SharedContext shared) {
     this.shared = shared;
@@ -51,6 +55,10 @@ public final class ClientRegistry {
 
   public void remove(Session session) {
     connections.remove(session.id());
+  }
+
+  public Optional<Session> find(long id) {
+    return Optional.ofNullable(connections.get(id)).map(ClientConnection::session);
   }
 
   public int size() {

@@ -15,6 +15,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
@@ -80,6 +81,11 @@ final class DataRequests {
       askWatching(first);
       return;
     }
+    if (session.tracking().isMarked()) {
+      // CLIENT CACHING concerns this request only.
+      ask(first);
+      return;
+    }
     if (readsHere && first.getsKey().isPresent() && replyByLease(first)) {
       return;
     }
@@ -87,8 +93,7 @@ final class DataRequests {
     if (run.isEmpty()) {
       askWithNeighbours(first);
     } else {
-      CompletableFuture<Optional<List<RedisReply>>> replies =
-          context.store().executeRun(run, alone());
+      CompletableFuture<Optional<List<RedisReply>>> replies = store().executeRun(run, alone());
       result.await(replies, () -> replyRun(first, run.size(), replies));
     }
   }
@@ -142,7 +147,7 @@ final class DataRequests {
    */
   private boolean replyByLease(ParsedRequest first) {
     List<Bytes> keys = waiting.peekGets(first);
-    List<RedisReply> replies = context.store().getByLease(keys);
+    List<RedisReply> replies = store().getByLease(keys);
     for (int i = 0; i < replies.size(); i++) {
       sender.send(i == 0 ? first : waiting.take(), replies.get(i));
     }
@@ -174,7 +179,8 @@ final class DataRequests {
   private void askWatching(ParsedRequest call) {
     RedisTransaction looking =
         new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
-    CompletableFuture<Replicated<RedisReply>> looked = context.execute(looking, alone());
+    CompletableFuture<Replicated<RedisReply>> looked =
+        RedisContext.execute(store(), looking, alone());
     result.await(looked, () -> replyWatching(call, looked));
   }
 
@@ -261,7 +267,11 @@ final class DataRequests {
 
   private CompletableFuture<Replicated<RedisReply>> execute(
       ParsedRequest call, RequestOptions options) {
-    return context.execute(call.data().orElseThrow(), options);
+    return RedisContext.execute(store(), call.data().orElseThrow(), options);
+  }
+
+  private RedisStore store() {
+    return session.tracking().store(context.store());
   }
 
   /** Tells the split guard of {@code call}, whatever its reply will be. */

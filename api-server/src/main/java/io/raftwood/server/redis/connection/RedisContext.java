@@ -38,6 +38,11 @@ public record RedisContext(
     SubscriptionFence fence) {
   /** Like {@link RedisStore#execute}, but an exception fails the future: a reply must follow. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
+    return execute(store, command, options);
+  }
+
+  static CompletableFuture<Replicated<RedisReply>> execute(
+      RedisStore store, RedisCommand command, RequestOptions options) {
     try {
       return store.execute(command, options);
     } catch (RuntimeException e) {

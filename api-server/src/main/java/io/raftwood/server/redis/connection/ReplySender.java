@@ -66,6 +66,7 @@ record ReplySender(
     session.memory().release(call.request().granted());
     session.memory().work().release();
     session.transaction().settle();
+    session.tracking().replied(call);
     context.replied(session, blocking.withoutWait(call), outcome);
   }
 }

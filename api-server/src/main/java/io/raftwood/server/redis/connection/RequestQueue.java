@@ -8,6 +8,7 @@ import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.session.ClientTracking;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -87,7 +88,9 @@ public final class RequestQueue {
 
   /** Whether {@link #run} has work to do. */
   public boolean isReady() {
-    return hasCall() || session.subscriptions().hasMessage(context.shared().replies());
+    return hasCall()
+        || session.tracking().hasOutput()
+        || session.subscriptions().hasMessage(context.shared().replies());
   }
 
   boolean isSubscriptionNext() {
@@ -101,14 +104,28 @@ public final class RequestQueue {
   /** Executes requests until one has to be awaited, or the output buffer is full. */
   public void run() {
     session.subscriptions().write(out, context.shared().replies());
+    invalidate();
     while (hasCall() && untaken.leavesCapacity(context.share().replyBytes())) {
       if (data.isSuspended()) {
         data.resume();
       } else {
         execute(waiting.take());
       }
+      invalidate();
     }
     subscriptions.releaseWaiters();
+  }
+
+  /** Invalidations take turns with replies, so that a long pipeline does not hold them back. */
+  private void invalidate() {
+    ClientTracking tracking = session.tracking();
+    if (!result.isPending() && !data.isSuspended()) {
+      tracking.settle();
+    }
+    tracking.supervise(out);
+    if (tracking.hasOutput() && untaken.leavesCapacity(context.share().replyBytes())) {
+      tracking.write(out);
+    }
   }
 
   /** See {@link SubscriptionRequests#readInputBy}. */
@@ -121,6 +138,7 @@ public final class RequestQueue {
     blocking.close();
     subscriptions.close();
     session.subscriptions().clear();
+    session.tracking().close();
     session.memory().close();
     untaken.close();
   }

@@ -142,6 +142,10 @@ public final class Session {
     return subscriptions;
   }
 
+  public ClientTracking tracking() {
+    return subscriptions.tracking();
+  }
+
   /** Whether the client has any subscription. */
   public boolean listens() {
     return subscriptions.count() > 0;
@@ -170,6 +174,7 @@ public final class Session {
   public void reset() {
     transaction.end();
     subscriptions.clear();
+    tracking().turnOff();
     user.forget();
     noteUser();
     rename("");
@@ -238,7 +243,7 @@ public final class Session {
   }
 
   private String flags() {
-    String flags = (listens() ? "P" : "") + (isBlocked() ? "b" : "");
+    String flags = (listens() ? "P" : "") + (isBlocked() ? "b" : "") + tracking().flags();
     return flags.isEmpty() ? "N" : flags;
   }
 

@@ -26,6 +26,7 @@ public final class Subscriptions {
   private static final int OUTPUT_BYTES_MAX = 16 << 10;
 
   private final Session session;
+  private final ClientTracking tracking;
   private final SentinelAnnouncements sentinel = new SentinelAnnouncements();
 
   /** A tree, because a hash table would not shrink when subscriptions end. */
@@ -47,6 +48,11 @@ public final class Subscriptions {
 
   Subscriptions(Session session) {
     this.session = session;
+    this.tracking = new ClientTracking(session, () -> later(resume));
+  }
+
+  ClientTracking tracking() {
+    return tracking;
   }
 
   /** Has {@code task} run on the I/O thread whenever there may be something to {@link #write}. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A {@link RespClient} for one node that decodes replies. It connects on first use, and again after
@@ -26,6 +27,13 @@ final class RedisConnection implements AutoCloseable {
     this.node = node;
     this.timeoutMillis = (int) timeout.toMillis();
   }
+
+  InetSocketAddress node() {
+    return node;
+  }
+
+  /** A push message of RESP3. */
+  record Push(List<Object> parts) {}
 
   /** An error reply. */
   record Refusal(String text) {
@@ -73,6 +81,13 @@ final class RedisConnection implements AutoCloseable {
     return connected().awaitInput(time) ? Optional.of(reply()) : Optional.empty();
   }
 
+  /** Passes on the replies and messages that have arrived; throws once the connection has ended. */
+  void drain(Consumer<Object> receiver) throws IOException {
+    while (connected().awaitInput(Duration.ofMillis(1))) {
+      receiver.accept(reply());
+    }
+  }
+
   /** Half-closes the connection. */
   void endOutput() {
     try {
@@ -109,6 +124,9 @@ final class RedisConnection implements AutoCloseable {
       case '-' -> new Refusal(rest);
       case ':' -> Long.parseLong(rest);
       case '$' -> rest.equals("-1") ? Collections.emptyList() : bulk(Integer.parseInt(rest));
+      case '_' -> Collections.emptyList();
+      case '%' -> list(2 * Integer.parseInt(rest));
+      case '>' -> new Push(list(Integer.parseInt(rest)));
       case '*' -> list(Integer.parseInt(rest));
       default -> throw new IOException("no reply of Redis: " + line);
     };

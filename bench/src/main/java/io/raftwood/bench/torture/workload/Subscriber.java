@@ -3,12 +3,10 @@ package io.raftwood.bench.torture.workload;
 import io.raftwood.bench.torture.check.MessageCheck.Received;
 import io.raftwood.bench.torture.timeline.Timeline;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One connection that subscribes once, and notes what it receives. Not thread-safe. */
@@ -45,13 +43,7 @@ final class Subscriber implements AutoCloseable {
   /** Reads the messages that have arrived; false if the connection has ended. */
   boolean poll() {
     try {
-      while (open) {
-        Optional<Object> next = connection.poll(Duration.ofMillis(1));
-        if (next.isEmpty()) {
-          break;
-        }
-        take(next.get());
-      }
+      connection.drain(this::take);
     } catch (IOException e) {
       close();
     }

@@ -1,0 +1,105 @@
+package io.raftwood.redis.tracking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.fixtures.Await;
+import io.raftwood.fixtures.InMemoryEvents;
+import io.raftwood.fixtures.InMemoryShards;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.raft.DatabaseKey;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.redis.tracking.TrackingTable.FlushReason;
+import io.raftwood.watch.EventFeed;
+import io.raftwood.watch.NodeChanges;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tracking over the real feed of groups in memory. */
+class InvalidatorTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration SOON = Duration.ofMillis(20);
+
+  /** One in each half of the slots. */
+  private static final List<Bytes> KEYS = List.of(Bytes.utf8("a"), Bytes.utf8("za"));
+
+  private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
+  private final NodeChanges events = shards.events();
+  private final TrackingTable table = new TrackingTable(1 << 20, bytes -> {});
+  private final Tracker client = table.open(DatabaseSet.ALL, () -> {});
+
+  @AfterEach
+  void stop() {
+    table.close(client);
+    events.close();
+  }
+
+  @Test
+  void keysStayTrackedThroughASplit() {
+    Invalidator node = start(EventFeed.of(events), LIMIT);
+    Runnable showChild = shards.splitAheadOfMap(512);
+    KEYS.forEach(key -> shards.call(0, "set", key.toUtf8(), "v"));
+    CompletableFuture<Boolean> seen = awaitWrites(node);
+    assertThat(seen).isNotDone();
+    showChild.run();
+    assertThat(seen.join()).isTrue();
+    assertThat(table.poll(client).keys()).containsExactlyInAnyOrderElementsOf(KEYS);
+  }
+
+  @Test
+  void aWriteThatChangesNothingIsSeenToo() {
+    Invalidator node = start(EventFeed.of(events), LIMIT);
+    shards.call(0, "set", "a", "v", "xx");
+    assertThat(awaitWrites(node).join()).isTrue();
+    assertThat(table.poll(client)).isEqualTo(new TrackingTable.Invalidations(false, List.of()));
+  }
+
+  @Test
+  void eventsThatAreGoneFlushTheCache() {
+    start(EventFeed.of(events), LIMIT);
+    Runnable showChild = shards.splitAheadOfMap(512);
+    shards.call(0, "set", "za", "v");
+    shards.forgetChanges("data-1");
+    showChild.run();
+    awaitFlush(FlushReason.GAP);
+  }
+
+  @Test
+  void aFeedThatStandsStillFlushesTheCache() {
+    start(EventFeed.of(events), SOON.multipliedBy(5));
+    events.close();
+    awaitFlush(FlushReason.BEHIND);
+  }
+
+  @Test
+  void eventsAreReadOnlyWhileAClientTracks() {
+    InMemoryEvents feed = new InMemoryEvents(Runnable::run);
+    start(feed, LIMIT);
+    assertThat(feed.isFollowed(ChangeKind.OBJECT)).isTrue();
+    table.close(client);
+    Await.until(LIMIT, () -> "still followed", () -> !feed.isFollowed(ChangeKind.OBJECT));
+  }
+
+  private Invalidator start(EventFeed feed, Duration lagMax) {
+    Invalidator node =
+        new Invalidator(table, feed, shards, new Invalidator.Timing(SOON, lagMax, LIMIT));
+    assertThat(node.start(LIMIT).join()).isTrue();
+    table.requested(client, KEYS, true);
+    table.replied(client);
+    return node;
+  }
+
+  private static CompletableFuture<Boolean> awaitWrites(Invalidator node) {
+    return node.awaitWrites(
+        KEYS.stream().map(key -> new DatabaseKey(0, key)).toList(), Runnable::run);
+  }
+
+  private void awaitFlush(FlushReason reason) {
+    Await.until(LIMIT, () -> "no flush", () -> table.poll(client).all());
+    assertThat(table.figures().flushes().get(reason)).isPositive();
+  }
+}
