@@ -200,7 +200,8 @@ class TortureIT {
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
-        ("--workload watch,txn,scripts,queues,pubsub,groups --fault kill-leader,pause-leader"
+        ("--workload watch,txn,scripts,queues,pubsub,groups,tracking"
+                + " --fault kill-leader,pause-leader"
                 + " --duration 10 --seed "
                 + SEED)
             .split(" ");
@@ -214,7 +215,8 @@ class TortureIT {
             "PASSED scripts: locks linearizable",
             "PASSED queues: no element lost",
             "PASSED pubsub: in order, no gap",
-            "PASSED groups: new once");
+            "PASSED groups: new once",
+            "PASSED tracking: no old value cached");
   }
 
   @Test
@@ -236,6 +238,15 @@ class TortureIT {
             "--workload watch,pubsub --fault none --duration 8".split(" "));
     assertThat(ending.text())
         .contains("FAILED watch: every change once, in order", "FAILED pubsub: in order, no gap");
+  }
+
+  /** Negative control: without it a green run says nothing about the caches of clients. */
+  @Test
+  @Tag("release")
+  void aMissingInvalidationIsNoticed() throws Exception {
+    String[] options = "--workload tracking --fault none --duration 8".split(" ");
+    assertThat(defective("drop-invalidation", options).text())
+        .contains("FAILED tracking: no old value cached");
   }
 
   /**

@@ -205,8 +205,8 @@ public final class TrackingTable {
     int steps = 0;
     for (KeyEvent event : events) {
       // A write that finds a key expired reports that too, but has not caused it.
-      long writer =
-          event.name() == EventName.EXPIRED ? 0 : origins.getOrDefault(event.origin(), 0L);
+      boolean expiry = event.name() == EventName.EXPIRED || event.name() == EventName.HEXPIRED;
+      long writer = expiry ? 0 : origins.getOrDefault(event.origin(), 0L);
       Predicate<Tracker> told = one -> one.id != writer && one.databases.contains(event.database());
       for (Entry entry : List.copyOf(entriesOf(event.key()))) {
         if (told.test(entry.tracker())) {

@@ -47,6 +47,9 @@ public final class Workloads {
   /** A stream with a consumer group; needs feature level 6. */
   public static final String GROUPS = "groups";
 
+  /** Clients with client-side caches; needs feature level 7. */
+  public static final String TRACKING = "tracking";
+
   /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
@@ -65,7 +68,7 @@ public final class Workloads {
 
   /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
-      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS);
+      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING);
 
   /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
@@ -117,6 +120,7 @@ public final class Workloads {
       case SCRIPTS -> Optional.of(new ScriptsWorkload());
       case QUEUES -> Optional.of(new QueuesWorkload());
       case PUBSUB -> Optional.of(new PubSubWorkload());
+      case TRACKING -> Optional.of(new TrackingWorkload());
       case GROUPS -> Optional.of(new GroupsWorkload());
       default -> Optional.empty();
     };
