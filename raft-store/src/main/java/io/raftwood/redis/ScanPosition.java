@@ -1,10 +1,9 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Sha256;
 import io.raftwood.raft.Slot;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /**
@@ -29,13 +28,9 @@ public record ScanPosition(int slot, long hash) implements Comparable<ScanPositi
    * The position of {@code name}. The hash is cryptographic, so clients cannot force collisions.
    */
   public static ScanPosition of(Bytes name) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.unsafeArray());
-      return new ScanPosition(
-          Slot.of(name), Integer.toUnsignedLong(ByteBuffer.wrap(digest).getInt()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
+    byte[] digest = Sha256.newDigest().digest(name.unsafeArray());
+    return new ScanPosition(
+        Slot.of(name), Integer.toUnsignedLong(ByteBuffer.wrap(digest).getInt()));
   }
 
   /** The inverse of {@link #cursor}; empty for any other number. */

@@ -73,7 +73,7 @@ class TimeShiftTest {
         List.of(
             key,
             new DatabaseItem(5, key).encode(),
-            new ElementItem(ObjectType.HASH, NAME, 2, 3, time, NAME, NAME).encode(),
+            new ElementItem(ObjectType.HASH, NAME, 2, 3, time, NAME, NAME, time).encode(),
             stream(time, new StreamPart.Entry(id, List.of(NAME, NAME))),
             stream(time, new StreamPart.Consumer(NAME, NAME, time)),
             stream(time, new StreamPart.Pending(NAME, id, NAME, time, 4))));

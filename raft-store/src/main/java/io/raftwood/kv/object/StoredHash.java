@@ -121,11 +121,11 @@ final class StoredHash {
         if (earliest > context.clockMillis() || !budget.isLeft()) {
           break;
         }
-        Bytes field = expiries.field(rows.key());
+        Bytes field = expiries.field(batch, rows.key());
         Bytes key = ObjectKeys.element(head().number(), field);
         budget.take(field.length() + (long) batch.get(key).orElseThrow().length());
-        // The batch keeps the keys of both rows.
-        context.budget().take(2L * key.length());
+        // The batch keeps the key.
+        context.budget().take(key.length());
         delete(key, field, earliest);
         expiredRemoved = true;
       }

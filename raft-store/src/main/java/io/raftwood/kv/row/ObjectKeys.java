@@ -127,7 +127,7 @@ public final class ObjectKeys {
    * An element's hash position in its object, 0..2^48 - 1. The order is opaque to clients, so a
    * number suffices as a scan cursor, and a random number finds a random element.
    */
-  static long place(Bytes element) {
+  public static long place(Bytes element) {
     return HASH.hash(element.unsafeArray(), 0, element.length(), 0) >>> Short.SIZE;
   }
 

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.KvResult;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.object.ObjectRow;
 import io.raftwood.kv.row.Databases;
@@ -19,6 +20,7 @@ import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -147,6 +149,21 @@ class FieldExpiryTest {
     store.call("hsetex h ex 9 fields 500 " + descending(500, "g%d v"));
     assertThat(store.purge(10_000)).isEqualTo(new KvResult.Purged(6500, false));
     assertThat(store.call("hlen h")).isEqualTo("501");
+  }
+
+  @Test
+  void longNamesAreCountedBrieflyAndPurgedOneByOne() {
+    String name = "n".repeat(1 << 20);
+    for (int i = 1; i <= 6; i++) {
+      store.call("hsetex h px " + i + " fields 1 " + name + i + " " + i);
+    }
+    redis.pass(5);
+    QueryContext now = new QueryContext(redis.tablet(), redis.clockMillis(), FeatureLevel.NEWEST);
+    RedisRead count =
+        new RedisRead.IfShort(new ObjectRead.CountElements(ObjectType.HASH, Bytes.utf8("h")));
+    assertThat(RedisMachine.readBriefly(now, 0, count)).isEqualTo(new RedisReply.Number(1));
+    assertThat(store.purge(100)).isEqualTo(new KvResult.Purged(5, false));
+    assertThat(store.call("hvals h")).isEqualTo("6");
   }
 
   @Test

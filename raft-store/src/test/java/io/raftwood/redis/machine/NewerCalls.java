@@ -68,7 +68,7 @@ record NewerCalls(String name, String server, String template) {
                   + "|sadd $intset $integer $integer*9|sadd $intset $integer|srem $intset $integer"
                   + "|smembers $intset|sscan $intset 0 count 1|srandmember $intset 99|spop $intset 99"
                   + "|sinter $intset $intset|sunion $intset $intset|sdiff $intset $intset"
-                  + "|sunionstore $intset $intset $intset"),
+                  + "|sunionstore $intset $intset $intset|sort $intset by nosort limit 1 5"),
           new NewerCalls(
               "digests",
               REDIS,

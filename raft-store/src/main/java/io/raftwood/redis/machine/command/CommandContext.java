@@ -296,6 +296,11 @@ public final class CommandContext {
     return fault.active() && writes.orElseThrow().revision() % 7 == 0;
   }
 
+  /** Whether the running command is a script, or was called by one. */
+  public boolean isInScript() {
+    return Arguments.lower(invocation.arguments().get(0)).startsWith("eval");
+  }
+
   public Invocation.Mode mode() {
     return invocation.mode();
   }

@@ -22,6 +22,7 @@ import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.machine.list.ListArguments;
 import io.raftwood.redis.machine.list.ListReads;
+import io.raftwood.redis.machine.set.IntegerSets;
 import io.raftwood.redis.machine.zset.SortedSet;
 import io.raftwood.redis.syntax.Arguments;
 import java.util.ArrayList;
@@ -181,8 +182,21 @@ public final class SortCommand {
           : new SortedSet(set, limit).members(selection).stream().map(Scored::member).toList();
     }
     List<Item> items = items(set);
-    items.sort(descending ? ASCENDING.reversed() : ASCENDING);
+    items.sort(order(set));
     return items.stream().skip(first).limit(length).map(Item::member).toList();
+  }
+
+  /**
+   * Redis shows the order of an intset to clients, but neither stores it nor gives it to scripts.
+   */
+  private Comparator<Item> order(FoundObject set) {
+    if (unsorted
+        && destination.isEmpty()
+        && !context.isInScript()
+        && IntegerSets.isOne(context.level(), set)) {
+      return Comparator.comparingLong(item -> Arguments.number(item.member()));
+    }
+    return descending ? ASCENDING.reversed() : ASCENDING;
   }
 
   /** All members. It charges for a merge sort of them, whatever comparisons the JVM will make. */
