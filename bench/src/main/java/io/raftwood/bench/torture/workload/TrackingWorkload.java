@@ -37,7 +37,7 @@ public final class TrackingWorkload implements Workload {
 
   @Override
   public String name() {
-    return "tracking";
+    return Workloads.TRACKING;
   }
 
   @Override
