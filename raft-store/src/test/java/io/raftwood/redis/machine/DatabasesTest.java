@@ -20,6 +20,7 @@ import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -267,7 +268,7 @@ class DatabasesTest {
     assertThat(items(redis, true, 1)).containsExactlyInAnyOrderElementsOf(items);
     InMemoryRedis restored = new InMemoryRedis();
     StorageBatch batch = restored.tablet().newBatch();
-    ApplyContext context = new ApplyContext(batch, 1, redis.clockMillis(), 6);
+    ApplyContext context = new ApplyContext(batch, 1, redis.clockMillis(), FeatureLevel.NEWEST);
     items.forEach(item -> ARCHIVE.put(context, RestoreRule.RESTORE, item));
     restored.tablet().commit(batch);
     assertThat(items(restored, false, 1000)).isEqualTo(items);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.KvResult;
@@ -16,6 +17,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.QueryClock;
@@ -164,6 +166,22 @@ class FieldExpiryTest {
     assertThat(RedisMachine.readBriefly(now, 0, count)).isEqualTo(new RedisReply.Number(1));
     assertThat(store.purge(100)).isEqualTo(new KvResult.Purged(5, false));
     assertThat(store.call("hvals h")).isEqualTo("6");
+  }
+
+  @Test
+  void aSplitLeavesEachHashWithItsExpiriesInOneGroup() {
+    InMemoryShards groups = new InMemoryShards(SlotRule.WHOLE_NAME);
+    List<String> keys = List.of("a", "b");
+    keys.forEach(
+        key -> groups.call(0, "hsetex", key, "exat", "4000000000", "fields", "1", "f", "v"));
+    groups.split('b');
+    assertThat(groups.trimmedRows(Bytes.of(Keyspace.EXPIRY.tag()))).isEqualTo(2);
+    for (String key : keys) {
+      assertThat(groups.call(0, "hpersist", key, "fields", "1", "f"))
+          .isEqualTo(new RedisReply.Array(List.of(new RedisReply.Number(1))));
+    }
+    assertThat(groups.trimmedRows(Bytes.of(Keyspace.EXPIRY.tag()))).isZero();
+    assertThat(groups.trimmedRows(Bytes.of(Keyspace.ELEMENT.tag()))).isEqualTo(2);
   }
 
   @Test

@@ -131,15 +131,16 @@ class ScriptingTest {
 
   /** Replicas of all builds have to stop a script at the same step: prices need a new level. */
   @ParameterizedTest
-  @CsvSource({"6, 10358", "7, 8102"})
+  @CsvSource({"6, 10358", "7, 8110"})
   void thePriceOfAScriptIsFixed(int level, long price) {
-    redis.call("hset", "h", "f", "v", "g", "w");
+    InMemoryRedis group = new InMemoryRedis(level);
+    group.call("hset", "h", "f", "v", "g", "w");
     String script =
         "return {redis.call('hgetall',KEYS[1]),redis.sha1hex(ARGV[1]),redis.pcall('x',1.5)}";
     Bytes query = payload(parse("eval_ro", script, "1", "h", "text"));
     for (String compiled : List.of("now", "before")) {
       WorkAccount account = WorkAccount.of(Long.MAX_VALUE);
-      MeteredView view = new MeteredView(redis.tablet().newBatch(), account);
+      MeteredView view = new MeteredView(group.tablet().newBatch(), account);
       new RedisMachine().queryWithin(new QueryContext(view, 0, level), query);
       assertThat(account.spent()).as("compiled " + compiled).isEqualTo(price);
     }
