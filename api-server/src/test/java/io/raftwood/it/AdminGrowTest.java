@@ -37,6 +37,9 @@ class AdminGrowTest {
 
       int coordinator = cluster.awaitLeader("meta");
       new PlacementAdmin(cluster).change("grow?groups=2&force=true");
+      // Slots 97 and 98, which the split leaves together.
+      http.ask(coordinator, "POST", "/redis", "", "SINTER a b");
+      admin(cluster, "guard");
       cluster.stop(coordinator);
       // The node that took the request may be gone, and the others' maps follow.
       Await.until(
@@ -53,6 +56,7 @@ class AdminGrowTest {
           .contains("512..1024", "n4", "no splits or moves");
       assertThat(admin(cluster, "grow --groups 1").err()).contains("cannot be merged");
       assertThat(http.ask(3, "GET", "/get?key=zz", "", "").text()).isEqualTo("2");
+      assertThat(admin(cluster, "guard").out()).contains("mset", "sinter");
       assertThat(admin(cluster, "check").exitCode()).isZero();
       cancelsASplitThatWaitsForAVoter(cluster);
     }

@@ -116,6 +116,51 @@ class HashTagsTest {
   }
 
   @Test
+  void theGuardSeesPollsErrorsAndWaitsUntilItIsCleared() throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      client.ask("SELECT", "5");
+      client.ask("XREAD", "STREAMS", "d", "f", "0", "0");
+      client.send("RENAME d f\r\nEVAL error() 2 d f\r\nBLPOP d f 0\r\n");
+      Await.until(
+          "it is blocked",
+          Cluster.READY_LIMIT,
+          () -> redis.ask("CLIENT", "LIST").contains("flags=b"),
+          cluster::logs);
+      assertThat(guard(""))
+          .contains("xread 5 1", "rename 5 1", "eval 5 1", "blpop 5 1", "warning: ");
+      assertThat(run("admin guard clear --database 16").err()).contains("0 to 15");
+      assertThat(guard(" clear --database 6")).contains("xread 5");
+      assertThat(guard(" clear --database 5")).contains("blpop 5").doesNotContain("xread 5");
+    }
+    Await.until(
+        "the wait has ended",
+        Cluster.READY_LIMIT,
+        () -> guard(" clear").startsWith("no requests"),
+        cluster::logs);
+  }
+
+  private static String guard(String arguments) {
+    return run("admin guard" + arguments).out().replaceAll(" +", " ");
+  }
+
+  @Test
+  void aMessageDoesNotOvertakeTheWriteBeforeIt() throws IOException {
+    try (RespClient subscriber = new RespClient(port);
+        RespClient reader = new RespClient(port)) {
+      subscriber.ask("SUBSCRIBE", "changed");
+      for (int round = 1; round <= 20; round++) {
+        // The many writes make their group the slower one.
+        redis.send("INCR zz\r\n".repeat(200) + "SET zz " + -round + "\r\nPUBLISH changed zz\r\n");
+        subscriber.reply();
+        assertThat(reader.ask("GET", "zz")).endsWith("\n" + -round + "\r\n");
+        for (int i = 0; i < 202; i++) {
+          assertThat(redis.reply()).doesNotStartWith("-");
+        }
+      }
+    }
+  }
+
+  @Test
   void aBlockedClientFollowsItsKeyToAnotherGroup() throws IOException {
     redis.ask("DEL", "{zz}1");
     try (RespClient worker = new RespClient(port)) {
