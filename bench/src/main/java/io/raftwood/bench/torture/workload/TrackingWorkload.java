@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Clients with caches at every node. A key is written a few times and then never again, so that no
@@ -26,6 +27,7 @@ public final class TrackingWorkload implements Workload {
       List.of("", "BCAST NOLOOP PREFIX " + PREFIX, "OPTIN", "BCAST", "OPTOUT");
   private static final int STEPS_PER_KEY = 4;
   private static final int KEYS_IN_USE = 3;
+  private static final int LAST_KEYS = 8;
 
   /** Longer than a node needs to notice that it is behind. */
   private static final Duration SETTLING = Duration.ofSeconds(15);
@@ -48,11 +50,10 @@ public final class TrackingWorkload implements Workload {
   @Override
   public void finish(Endpoints endpoints) throws IOException {
     try (RedisSession session = endpoints.redisSession(name(), 99)) {
+      stillOpen.add(new CachingClient(endpoints, session.anyNode(), ""));
       // A connection to a node that has died unnoticed ends with its next request.
-      stillOpen.forEach(client -> client.require("CLIENT ID"));
-      FinalReads.require(
-          "the replies to clients with caches",
-          () -> stillOpen.stream().allMatch(client -> !client.poll() || client.isIdle()));
+      sendToAll(client -> client.require("CLIENT ID"));
+      writeLastKeys(session);
       long end = System.nanoTime() + SETTLING.toNanos();
       boolean last;
       do {
@@ -63,6 +64,30 @@ public final class TrackingWorkload implements Workload {
     } finally {
       stillOpen.forEach(CachingClient::close);
     }
+  }
+
+  /** A fault may have emptied every cache; the connections that outlived it must still track. */
+  private void writeLastKeys(RedisSession session) throws IOException {
+    for (int number = -1; number >= -LAST_KEYS; number--) {
+      String key = key(number);
+      sendToAll(client -> client.load(key, session.random()));
+      if (number % 2 == 0) {
+        FinalReads.require(
+            key, () -> session.ask(session.anyNode(), "SET " + key + " last").equals("OK"));
+      }
+    }
+  }
+
+  private void sendToAll(Consumer<CachingClient> request) throws IOException {
+    stillOpen.forEach(request);
+    FinalReads.require(
+        "the replies to clients with caches",
+        () -> stillOpen.stream().allMatch(client -> !client.poll() || client.isIdle()));
+  }
+
+  /** Consecutive numbers alone would have neighbouring slots, and so one group. */
+  private static String key(int number) {
+    return PREFIX + Integer.toHexString(number * 0x9e3779b1);
   }
 
   private void compare(RedisSession session) throws IOException {
@@ -134,11 +159,14 @@ public final class TrackingWorkload implements Workload {
         }
       }
       int step = steps.incrementAndGet();
-      String key = PREFIX + (step / STEPS_PER_KEY + redis.random().nextInt(KEYS_IN_USE));
+      String key = key(step / STEPS_PER_KEY + redis.random().nextInt(KEYS_IN_USE));
       // These requests are still in flight during the write below.
       caches.get(redis.anyNode()).write(key, "own" + step);
       caches.forEach(cache -> cache.load(key, redis.random()));
-      return write(key, "v" + step);
+      boolean answered = write(key, "v" + step);
+      // These meet its invalidation instead.
+      caches.stream().filter(CachingClient::poll).forEach(cache -> cache.load(key, redis.random()));
+      return answered;
     }
 
     private boolean write(String key, String value) {
