@@ -58,6 +58,7 @@ final class RedisContent {
       case "set" -> "SMEMBERS ?";
       case "zset" -> "ZRANGE ? 0 -1 WITHSCORES";
       case "list" -> "LRANGE ? 0 -1";
+      case "stream" -> "XREVRANGE ? + -";
       default -> "GET ?";
     };
   }

@@ -73,6 +73,11 @@ public final class ClusterReader {
     }
   }
 
+  /** What a task throws to be run again, on new views. */
+  public static RuntimeException startingOver(String why) {
+    return new ViewsLostException(why);
+  }
+
   private static void startOver(CommandSession session, String why, boolean allowed) {
     if (!allowed) {
       throw new CommandFailedException(

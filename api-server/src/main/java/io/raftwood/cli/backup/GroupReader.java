@@ -68,15 +68,23 @@ public final class GroupReader implements AutoCloseable {
   private void read(ApiRequest base, int family, Bytes after, Consumer<ArchivePage> sink) {
     Optional<Bytes> place = Optional.of(after);
     while (place.isPresent()) {
-      ApiRequest request =
-          base.with("view", view.getString("view"))
-              .with("family", family)
-              .with("bytes", PAGE_BYTES)
-              .withBody(place.get());
-      ArchivePage page = decoded(session.sendTo(endpoint, request).body());
+      ArchivePage page = page(base, family, place.get());
       sink.accept(page);
       place = page.next();
     }
+  }
+
+  public ArchivePage firstPage(int family) {
+    return page(ApiRequest.read("/admin/backup/page", target), family, Bytes.EMPTY);
+  }
+
+  private ArchivePage page(ApiRequest base, int family, Bytes after) {
+    ApiRequest request =
+        base.with("view", view.getString("view"))
+            .with("family", family)
+            .with("bytes", PAGE_BYTES)
+            .withBody(after);
+    return decoded(session.sendTo(endpoint, request).body());
   }
 
   private ArchivePage decoded(Bytes body) {

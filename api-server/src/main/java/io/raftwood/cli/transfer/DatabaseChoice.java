@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.kv.KvLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -24,14 +25,37 @@ record DatabaseChoice(int source, int target, boolean all) {
     return all ? database : source;
   }
 
-  /** The target's databases that get keys from {@code redis}, ascending; never none. */
-  List<Integer> targets(RedisInfo redis) {
+  /** The target's databases that get keys from {@code databases}, ascending; never none. */
+  List<Integer> targets(Map<Integer, Long> databases) {
     return all
         ? IntStream.range(0, KvLimits.DATABASES)
-            .filter(database -> database == 0 || redis.databases().containsKey(database))
+            .filter(database -> database == 0 || databases.containsKey(database))
             .boxed()
             .toList()
         : List.of(target);
+  }
+
+  /** How many keys are imported, given the number in each of the source's {@code databases}. */
+  long keys(Map<Integer, Long> databases) {
+    return databases.keySet().stream().filter(this::includes).mapToLong(databases::get).sum();
+  }
+
+  /** Descriptions of those {@code databases} that are not imported. */
+  List<String> gaps(Map<Integer, Long> databases) {
+    String advice =
+        all
+            ? "Raftwood has databases 0 to 15; import it separately, with --to-database"
+            : "import each database separately, or give --all-databases";
+    return databases.keySet().stream()
+        .filter(number -> !includes(number))
+        .map(
+            number ->
+                LeftOutKeys.counted(databases.get(number))
+                    + " of database "
+                    + number
+                    + ": "
+                    + advice)
+        .toList();
   }
 
   /** The suffix that identifies this choice in a state file; empty for the default. */

@@ -13,6 +13,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,19 +38,21 @@ import picocli.CommandLine.Spec;
       "Writes all records and trees of a running cluster to FILE (- is standard output) as JSON"
           + " lines, one for each record, tree and tree entry. Needs the admin role.",
       "Clusters with the same data produce the same lines whatever their layout. All groups are"
-          + " read at one moment. Expired records that are not yet purged are included."
+          + " read at one moment. Expired records that are not yet purged are included.",
+      "With --format rdb it writes the Redis keys as a file that Redis 7.0 and later and Valkey load."
     },
     footer = {
       "",
       "  raftwood export all.jsonl --rate 20",
+      "  raftwood export --format rdb dump.rdb",
       "  raftwood export - | gzip >all.jsonl.gz",
       "",
       "FILE appears only when it is complete. An interrupted export leaves FILE.partial and"
-          + " FILE.progress: run it again to resume, from a newer snapshot."
+          + " FILE.progress: run it again to resume, from a newer snapshot. An RDB export starts over."
     })
 public final class ExportCommand implements Callable<Integer> {
-  private static final int RECORDS = 1;
-  private static final int TREES = 4;
+  static final int RECORDS = 1;
+  static final int TREES = 4;
   private static final String MIXED =
       "raftwood: warning: resuming from a newer snapshot, so the lines are not all of one moment";
 
@@ -59,6 +62,17 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Option(names = "--structure", description = "Include tree nodes and their properties.")
   private boolean structure;
+
+  @Option(names = "--format", paramLabel = "FORMAT", description = "jsonl (default) or rdb.")
+  private String format = "jsonl";
+
+  @Option(
+      names = "--rdb-dialect",
+      paramLabel = "SERVER",
+      description =
+          "The format for expiring hash fields: redis (7.4 or later; the default if there are any)"
+              + " or valkey (9 or later).")
+  private Optional<String> dialect = Optional.empty();
 
   @Mixin private RateOption rate;
 
@@ -78,13 +92,19 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    Optional<RdbVersion> rdb = rdbVersion();
+    Optional<Path> path = Optional.of(file).filter(name -> !name.equals("-")).map(Path::of);
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
     try {
-      ClusterReader.run(session, source -> export(session, source, pace));
+      ClusterReader.run(
+          session,
+          rdb.isPresent()
+              ? new RdbExport(session, pace, path, streams.out(), rdb.get())::run
+              : source -> export(session, source, pace));
       return ExitCode.OK;
     } catch (IOException e) {
       throw failure(e);
@@ -94,12 +114,33 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
+  /** Empty for JSON lines. */
+  private Optional<RdbVersion> rdbVersion() {
+    boolean rdb = format.equals("rdb");
+    if (!rdb && !format.equals("jsonl")) {
+      throw CommandFailedException.usage("--format must be jsonl or rdb");
+    }
+    if (rdb ? structure : dialect.isPresent()) {
+      throw CommandFailedException.usage(
+          "--structure is for --format jsonl, and --rdb-dialect for --format rdb");
+    }
+    return rdb
+        ? Optional.of(dialect.map(ExportCommand::versionOf).orElse(RdbVersion.COMMON))
+        : Optional.empty();
+  }
+
+  private static RdbVersion versionOf(String dialect) {
+    return switch (dialect) {
+      case "redis" -> RdbVersion.REDIS;
+      case "valkey" -> RdbVersion.VALKEY;
+      default -> throw CommandFailedException.usage("--rdb-dialect must be redis or valkey");
+    };
+  }
+
   private void export(CommandSession session, ClusterReader source, TransferProgress pace)
       throws IOException {
     if (written && file.equals("-")) {
-      throw new CommandFailedException(
-          ExitCode.UNAVAILABLE,
-          "the export is incomplete, and standard output cannot start over: run it again");
+      throw ExportFile.cannotStartOver();
     }
     try (ExportFile out =
         file.equals("-")

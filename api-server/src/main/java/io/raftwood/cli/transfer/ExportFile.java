@@ -123,6 +123,17 @@ final class ExportFile implements AutoCloseable {
     return last.filter(place -> place.group().equals(group));
   }
 
+  static CommandFailedException cannotStartOver() {
+    return new CommandFailedException(
+        ExitCode.UNAVAILABLE,
+        "the export is incomplete, and standard output cannot start over: run it again");
+  }
+
+  /** For an export that has no lines and no resume points. */
+  OutputStream stream() {
+    return out;
+  }
+
   void line(String text) {
     try {
       byte[] line = (text + "\n").getBytes(StandardCharsets.UTF_8);

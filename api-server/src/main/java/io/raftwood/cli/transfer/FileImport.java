@@ -38,8 +38,12 @@ final class FileImport {
     this.sink = sink;
     this.pace = pace;
     this.position = position;
+    this.read = sha256();
+  }
+
+  static MessageDigest sha256() {
     try {
-      this.read = MessageDigest.getInstance("SHA-256");
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

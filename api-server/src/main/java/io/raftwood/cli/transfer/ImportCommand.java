@@ -12,6 +12,8 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     description = {
-      "Imports into a running cluster: the JSON lines that 'raftwood export' writes (FILE; - is"
+      "Imports into a running cluster: the JSON lines that 'raftwood export' writes or an"
+          + " RDB file of Redis (FILE, also gzipped; - is"
           + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
       "A record is imported with its version, unless it exists with the same or a higher"
           + " version. An existing tree key keeps its value. Revisions and tree node ids are new.",
@@ -42,6 +46,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "  raftwood import all.jsonl",
+      "  raftwood import dump.rdb",
       "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
       "",
@@ -61,6 +66,12 @@ public final class ImportCommand implements Callable<Integer> {
   private boolean overwrite;
 
   @Option(
+      names = "--verify",
+      description =
+          "Import nothing: compare the keys of Redis or an RDB file with the cluster's, and list those that differ.")
+  private boolean verify;
+
+  @Option(
       names = "--from-hustdb",
       split = ",",
       paramLabel = "HOST:PORT",
@@ -74,7 +85,7 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "File that records the progress, for resuming (default: FILE.imported,"
-              + " hustdb-import.state, redis-import.state).")
+              + " hustdb-import.state; redis-import.state for Redis and RDB).")
   private Optional<Path> state = Optional.empty();
 
   @Mixin private RateOption rate;
@@ -100,7 +111,8 @@ public final class ImportCommand implements Callable<Integer> {
       throw CommandFailedException.usage("give either FILE or --from-hustdb, or redis://HOST");
     }
     Optional<RedisAddress> redis = file.filter(RedisAddress::isMeant).map(RedisAddress::of);
-    from.requireFit(redis);
+    // Only its content tells whether a file is RDB.
+    requireFit(redis, file.isPresent() && redis.isEmpty());
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
@@ -110,9 +122,7 @@ public final class ImportCommand implements Callable<Integer> {
     try {
       if (redis.isPresent()) {
         fromRedis(redis.get(), session, pace);
-        return ExitCode.OK;
-      }
-      if (file.isPresent()) {
+      } else if (file.isPresent()) {
         fromFile(session, sink, pace);
       } else {
         Path kept = state.orElse(Path.of("hustdb-import.state"));
@@ -123,13 +133,27 @@ public final class ImportCommand implements Callable<Integer> {
                 pace,
                 position(session, sink, Optional.of(kept)))
             .run();
+        report(sink, pace);
       }
     } catch (UnreadableTextException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          ExitCode.FAILED, ImportInput.name(file.orElseThrow()) + ": " + TextLines.describe(e));
+    } catch (UncheckedIOException e) {
+      throw new CommandFailedException(ExitCode.FAILED, TextLines.describe(e.getCause()));
     } finally {
       pace.end();
     }
-    return report(sink, pace);
+    return ExitCode.OK;
+  }
+
+  private void requireFit(Optional<RedisAddress> redis, boolean rdb) {
+    from.requireFit(redis, rdb);
+    if (verify && (overwrite || redis.isEmpty() && !rdb)) {
+      throw CommandFailedException.usage(
+          "--verify is for redis:// or an RDB file, without --overwrite");
+    }
   }
 
   private ImportPosition position(CommandSession session, ImportSink sink, Optional<Path> kept) {
@@ -143,59 +167,123 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private void fromRedis(RedisAddress address, CommandSession session, TransferProgress pace) {
-    Path kept = state.orElse(Path.of("redis-import.state"));
-    try (RedisSource redis = new RedisSource(address);
-        LeftOutKeys leftOut = new LeftOutKeys(kept)) {
-      redis.connect(from, options.timeoutSeconds());
+    try (RedisSource redis = new RedisSource(address)) {
+      importKeys(
+          session,
+          pace,
+          from.databases(address),
+          destination -> {
+            redis.connect(from, options.timeoutSeconds());
+            return new RedisImport(redis, session, destination, pace, from).run();
+          });
+    }
+  }
+
+  /** A comparison must not disturb the checkpoint of an import. */
+  private Path stateOfRedis() {
+    return Path.of(
+        state.map(Path::toString).orElse("redis-import.state") + (verify ? ".verify" : ""));
+  }
+
+  private Path spoolDirectory() {
+    return stateOfRedis().toAbsolutePath().getParent();
+  }
+
+  /** Runs {@code copy}, which returns what is missing, and reports the outcome. */
+  private void importKeys(
+      CommandSession session,
+      TransferProgress pace,
+      DatabaseChoice choice,
+      Function<KeyDestination, List<String>> copy) {
+    List<String> gaps;
+    try (LeftOutKeys leftOut = new LeftOutKeys(stateOfRedis())) {
       RedisPosition position =
-          new RedisPosition(session, new TransferState(kept), leftOut, from.databases(address));
-      List<String> gaps = new RedisImport(redis, session, position, pace, overwrite, from).run();
-      pace.end();
-      say(position.counts(), pace);
-      if (!gaps.isEmpty()) {
-        throw new CommandFailedException(
-            ExitCode.FAILED, "not imported:\n  " + String.join("\n  ", gaps));
+          new RedisPosition(session, new TransferState(stateOfRedis()), leftOut, choice);
+      if (verify) {
+        try (KeyComparison comparison =
+            new KeyComparison(session, position, leftOut, spoolDirectory())) {
+          gaps = copy.apply(comparison);
+          say(comparison.counts(), pace);
+        }
+      } else {
+        gaps = copy.apply(new KeyWrites(session, position, overwrite));
+        say(position.counts(), pace);
+      }
+    }
+    if (!gaps.isEmpty()) {
+      String heading = verify ? "different, or not compared:" : "not imported:";
+      throw new CommandFailedException(
+          ExitCode.FAILED, heading + "\n  " + String.join("\n  ", gaps));
+    }
+  }
+
+  private void fromFile(CommandSession session, ImportSink sink, TransferProgress pace)
+      throws IOException {
+    try (ImportInput input = new ImportInput(file.orElseThrow(), streams.in())) {
+      if (input.isRdb()) {
+        fromRdb(input, session, pace);
+      } else {
+        requireFit(Optional.empty(), false);
+        fromLines(input, session, sink, pace);
+        report(sink, pace);
       }
     }
   }
 
-  private void fromFile(CommandSession session, ImportSink sink, TransferProgress pace) {
-    if (file.get().equals("-")) {
-      FileImport lines = new FileImport(sink, pace, position(session, sink, state));
-      TextLines in = new TextLines(streams.in(), "standard input", LINE_BYTES_MAX);
-      if (!lines.passesOver(in)) {
-        throw new CommandFailedException(
-            ExitCode.FAILED,
-            "standard input cannot be read a second time; nothing was imported: delete "
-                + state.orElseThrow()
-                + " and run the command again");
+  private void fromRdb(ImportInput input, CommandSession session, TransferProgress pace)
+      throws IOException {
+    try (RdbFile rdb = new RdbFile(input, spoolDirectory())) {
+      rdb.check(pace);
+      if (rdb.hasFunctions()) {
+        pace.end();
+        session.warn(
+            "raftwood: warning: the file's functions are not imported: Raftwood has no FCALL");
       }
-      lines.run(in);
-      return;
+      importKeys(
+          session,
+          pace,
+          from.databasesOfFile(),
+          destination -> new RdbImport(rdb, destination, pace, from.pattern()).run());
     }
-    Path path = Path.of(file.get());
-    Path kept = state.orElse(path.resolveSibling(path.getFileName() + ".imported"));
-    FileImport lines = new FileImport(sink, pace, position(session, sink, Optional.of(kept)));
-    pace.expect(path.toFile().length());
-    try (TextLines in = TextLines.of(path, LINE_BYTES_MAX)) {
-      if (lines.passesOver(in)) {
-        lines.run(in);
-        return;
-      }
-    }
-    try (TextLines in = TextLines.of(path, LINE_BYTES_MAX)) {
+  }
+
+  private void fromLines(
+      ImportInput input, CommandSession session, ImportSink sink, TransferProgress pace)
+      throws IOException {
+    Optional<Path> kept =
+        state.or(
+            () -> input.path().map(path -> path.resolveSibling(path.getFileName() + ".imported")));
+    FileImport lines = new FileImport(sink, pace, position(session, sink, kept));
+    input.path().ifPresent(path -> pace.expect(path.toFile().length()));
+    TextLines in = new TextLines(input.content(), input.name(), LINE_BYTES_MAX);
+    if (lines.passesOver(in)) {
       lines.run(in);
+    } else if (input.isRepeatable()) {
+      lines.run(new TextLines(input.again(), input.name(), LINE_BYTES_MAX));
+    } else {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          input.name()
+              + " cannot be read a second time; nothing was imported: delete "
+              + kept.orElseThrow()
+              + " and run the command again");
     }
   }
 
   private void say(String counts, TransferProgress pace) {
+    pace.end();
     spec.commandLine()
         .getOut()
-        .printf(Locale.ROOT, "imported: %s, %.1f s%n", counts, pace.seconds());
+        .printf(
+            Locale.ROOT,
+            "%s: %s, %.1f s%n",
+            verify ? "compared" : "imported",
+            counts,
+            pace.seconds());
     spec.commandLine().getOut().flush();
   }
 
-  private int report(ImportSink sink, TransferProgress pace) {
+  private void report(ImportSink sink, TransferProgress pace) {
     say(sink.counts(), pace);
     if (sink.refused() > 0) {
       throw new CommandFailedException(
@@ -205,6 +293,5 @@ public final class ImportCommand implements Callable<Integer> {
               + ": a table of the same name is of another kind here, a list lacks the elements before,"
               + " or a stream lacks the group");
     }
-    return ExitCode.OK;
   }
 }

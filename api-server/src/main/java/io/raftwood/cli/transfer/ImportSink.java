@@ -21,7 +21,7 @@ import java.util.Optional;
  * is stored after {@link #flush}. Methods throw {@link
  * io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
-final class ImportSink {
+final class ImportSink implements ItemSink {
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_ITEMS = 2000;
 
@@ -45,14 +45,16 @@ final class ImportSink {
   }
 
   /** Adds a record. Outside database 0 it must be a key, which HTTP cannot probe as a witness. */
-  void record(int database, RecordItem item) {
+  @Override
+  public void record(int database, RecordItem item) {
     if (item.expiryMillis() == 0 && database == 0) {
       witness = ImportProbe.of(item.id()).or(() -> witness);
     }
     add(new DatabaseItem(database, item.encode()).encode());
   }
 
-  void element(int database, ElementItem item) {
+  @Override
+  public void element(int database, ElementItem item) {
     add(new DatabaseItem(database, item.encode()).encode());
   }
 

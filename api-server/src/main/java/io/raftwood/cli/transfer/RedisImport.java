@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
@@ -14,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Copies the keys of a running Redis, one step of {@code SCAN} after the other. A key arrives as it
@@ -35,14 +35,12 @@ final class RedisImport {
   private final CommandSession session;
   private final RedisPosition position;
   private final TransferProgress pace;
-  private final boolean overwrite;
   private final String pattern;
   private final boolean evictionAllowed;
   private final RedisInfo before;
   private final RedisHeadroom headroom;
   private final RedisReads reads;
-  private final TargetKeys target;
-  private final ImportSink sink;
+  private final KeyDestination destination;
 
   /** The previous step's keys, which SCAN repeats when Redis shrinks its hash table. */
   private Set<RedisReply> lastStep = Set.of();
@@ -53,22 +51,19 @@ final class RedisImport {
   RedisImport(
       RedisSource source,
       CommandSession session,
-      RedisPosition position,
+      KeyDestination destination,
       TransferProgress pace,
-      boolean overwrite,
       SourceOptions from) {
     this.source = source;
     this.session = session;
-    this.position = position;
+    this.position = destination.position;
     this.pace = pace;
-    this.overwrite = overwrite;
     this.pattern = from.pattern();
     this.evictionAllowed = from.allowsEviction();
     this.before = new RedisInfo(source);
     this.headroom = new RedisHeadroom(source, before, evictionAllowed);
-    this.target = new TargetKeys(session);
-    this.reads = new RedisReads(source, headroom, position, target::has);
-    this.sink = new ImportSink(session, overwrite);
+    this.reads = new RedisReads(source, headroom, position, destination.target::has);
+    this.destination = destination;
   }
 
   /** Imports everything after the saved position; returns descriptions of what is missing. */
@@ -82,19 +77,7 @@ final class RedisImport {
           "raftwood: warning: the clocks of Redis and this machine differ: keys may expire"
               + " earlier or later than in Redis");
     }
-    DatabaseChoice choice = position.choice();
-    List<Integer> databases = choice.targets(before);
-    if (!databases.equals(List.of(0))) {
-      target.requireDatabases();
-    }
-    position.begin(
-        source.address() + choice.description() + (overwrite ? " overwrite " : " keep ") + pattern,
-        before,
-        target);
-    if (pattern.equals("*")) {
-      pace.expectItems(before.keys(choice) - position.done());
-    }
-    RedisInfo after = copyAll(databases);
+    RedisInfo after = copyAll();
     position.end();
     if (position.sawWrites(after)) {
       pace.end();
@@ -103,7 +86,7 @@ final class RedisImport {
               + " changes");
     }
     List<String> gaps = new ArrayList<>(position.gaps());
-    gaps.addAll(after.gaps(choice));
+    gaps.addAll(after.gaps(position.choice()));
     if (position.evicted(after) > 0) {
       String lost =
           "up to " + LeftOutKeys.counted(position.evicted(after)) + " that Redis evicted meanwhile";
@@ -117,21 +100,21 @@ final class RedisImport {
     return gaps;
   }
 
-  private RedisInfo copyAll(List<Integer> databases) {
+  private RedisInfo copyAll() {
+    destination.eachDatabase(
+        new RedisPosition.Source(
+            source.address().toString(),
+            before.databases(),
+            before.runId(),
+            before.writes(),
+            before.evictedKeys()),
+        pattern,
+        pace,
+        this::copyDatabase);
     try {
-      copyDatabase();
-      for (int database : databases) {
-        if (database > position.database()) {
-          position.advanceTo(database);
-          copyDatabase();
-        }
-      }
       return new RedisInfo(source);
     } catch (CommandFailedException e) {
-      // The advice for an unknown outcome is about an option that an import does not have.
-      String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
-      throw new CommandFailedException(
-          e.exitCode(), e.token(), why + "\nThe import is not complete. Run it again to resume.");
+      throw destination.incomplete(e);
     }
   }
 
@@ -169,9 +152,7 @@ final class RedisImport {
 
   private void copyWaiting() {
     int keys = position.waiting().size();
-    if (!overwrite) {
-      target.present(position.database(), position.unsent()).forEach(position::present);
-    }
+    destination.skipPresent();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       copy(reads.look(position.waiting()));
     }
@@ -214,7 +195,7 @@ final class RedisImport {
     if (!whole.isEmpty()) {
       begin(whole.stream().map(Piece::key).toList());
       send(whole);
-      position.written(whole);
+      written(whole);
     }
   }
 
@@ -232,28 +213,26 @@ final class RedisImport {
     }
     if (reads.endWatch() && piece.isPresent()) {
       send(List.of(piece.get()));
-      position.written(List.of(piece.get()));
+      written(List.of(piece.get()));
     } else {
-      target.remove(position.database(), List.of(key.name()));
-      position.inFlight(List.of());
+      destination.abandon(key.name());
     }
   }
 
   private void begin(List<RedisKey> keys) {
-    position.inFlight(keys);
-    if (overwrite) {
-      // A string replaces the existing key, but elements would be merged into it.
-      target.remove(
-          position.database(),
-          keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name).toList());
-    }
+    destination.begin(
+        keys.stream().filter(key -> key.type().isEmpty()).map(RedisKey::name).toList(),
+        keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name).toList());
+  }
+
+  private void written(List<Piece> pieces) {
+    position.written(
+        pieces.stream()
+            .collect(Collectors.toMap(piece -> piece.key().name(), Piece::expiryMillis)));
   }
 
   private void send(List<Piece> pieces) {
-    long refused = sink.refused();
-    pieces.forEach(piece -> piece.giveTo(sink, position.database()));
-    sink.flush();
-    position.refused(sink.refused() - refused);
+    destination.send(sink -> pieces.forEach(piece -> piece.giveTo(sink, position.database())));
     pace.passed("importing", pieces.stream().mapToLong(Piece::bytes).sum(), 0);
   }
 }

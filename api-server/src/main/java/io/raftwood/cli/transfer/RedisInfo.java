@@ -116,28 +116,9 @@ final class RedisInfo {
     return databases;
   }
 
-  /** The key count of the imported databases. */
-  long keys(DatabaseChoice choice) {
-    return databases().entrySet().stream()
-        .filter(database -> choice.includes(database.getKey()))
-        .mapToLong(Map.Entry::getValue)
-        .sum();
-  }
-
   /** Descriptions of the data that an import of {@code choice} does not cover. */
   List<String> gaps(DatabaseChoice choice) {
-    List<String> gaps = new ArrayList<>();
-    String advice =
-        choice.all()
-            ? "Raftwood has databases 0 to 15; import it separately, with --to-database"
-            : "import each database separately, or give --all-databases";
-    databases()
-        .forEach(
-            (database, keys) -> {
-              if (!choice.includes(database)) {
-                gaps.add(LeftOutKeys.counted(keys) + " of database " + database + ": " + advice);
-              }
-            });
+    List<String> gaps = new ArrayList<>(choice.gaps(databases()));
     // A node that has just started counts one master, however many there are.
     boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
     if (isInCluster() && !alone) {

@@ -76,7 +76,7 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
           .sum();
     }
 
-    void giveTo(ImportSink sink, int database) {
+    void giveTo(ItemSink sink, int database) {
       if (key.type.isEmpty()) {
         sink.record(
             database,

@@ -7,7 +7,6 @@ import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.transfer.RedisKey.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -52,6 +51,15 @@ final class RedisPosition {
   private final Set<Bytes> waiting = new LinkedHashSet<>();
   private JSONObject kept = new JSONObject();
 
+  /**
+   * A server or a file, as it is when a run begins.
+   *
+   * @param databases the number of keys in each
+   * @param runId changes when its cursors become invalid
+   */
+  record Source(
+      String name, Map<Integer, Long> databases, String runId, String writes, long evictedKeys) {}
+
   RedisPosition(
       CommandSession session, TransferState state, LeftOutKeys leftOut, DatabaseChoice choice) {
     this.choice = choice;
@@ -65,7 +73,7 @@ final class RedisPosition {
    *
    * @param what the source and options, which identify this import across runs
    */
-  void begin(String what, RedisInfo source, TargetKeys target) {
+  void begin(String what, Source source, TargetKeys target) {
     String cluster = ClusterSummary.ask(session).id();
     kept = state.load();
     if (!kept.isEmpty()) {
@@ -100,7 +108,7 @@ final class RedisPosition {
     save();
   }
 
-  private Optional<String> obstacle(String what, RedisInfo source, TargetKeys target) {
+  private Optional<String> obstacle(String what, Source source, TargetKeys target) {
     if (!what.equals(kept.getString(WHAT))) {
       return Optional.of(
           state.file() + " belongs to another source, pattern, database or import mode");
@@ -170,6 +178,10 @@ final class RedisPosition {
     waiting.addAll(names);
   }
 
+  boolean isWaiting(Bytes name) {
+    return waiting.contains(name);
+  }
+
   List<Bytes> waiting() {
     return List.copyOf(waiting);
   }
@@ -180,30 +192,30 @@ final class RedisPosition {
     return waiting.stream().filter(name -> !sent.contains(name)).toList();
   }
 
-  /** Notes on disk that exactly {@code keys} are in flight. */
-  void inFlight(List<RedisKey> keys) {
-    put(STRINGS, keys.stream().filter(key -> key.type().isEmpty()).map(RedisKey::name));
-    put(OBJECTS, keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name));
+  /** Notes on disk that exactly these keys are in flight. */
+  void inFlight(List<Bytes> strings, List<Bytes> objects) {
+    put(STRINGS, strings.stream());
+    put(OBJECTS, objects.stream());
     save();
   }
 
-  /** Notes on disk that the keys of {@code pieces} are complete, and that none is in flight. */
-  void written(List<Piece> pieces) {
-    pieces.forEach(piece -> settle(piece.key().name(), WRITTEN));
+  /** Notes on disk that the keys of {@code expiries} are complete, and that none is in flight. */
+  void written(Map<Bytes, Long> expiries) {
+    expiries.keySet().forEach(name -> settle(name, WRITTEN));
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
     String prefix = database() == 0 ? "" : database() + ":";
-    pieces.stream()
+    expiries.entrySet().stream()
         .max(Comparator.comparingLong(RedisPosition::end))
-        .ifPresent(piece -> witnesses.put(prefix + piece.key().name().toHex(), end(piece)));
+        .ifPresent(key -> witnesses.put(prefix + key.getKey().toHex(), end(key)));
     if (witnesses.size() > WITNESSES_MAX) {
       // Keeps the earliest and the latest witnesses.
       witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
     }
-    inFlight(List.of());
+    inFlight(List.of(), List.of());
   }
 
-  private static long end(Piece piece) {
-    return piece.expiryMillis() == 0 ? Long.MAX_VALUE : piece.expiryMillis();
+  private static long end(Map.Entry<Bytes, Long> expiry) {
+    return expiry.getValue() == 0 ? Long.MAX_VALUE : expiry.getValue();
   }
 
   /** The target has the key, and keeps it. */

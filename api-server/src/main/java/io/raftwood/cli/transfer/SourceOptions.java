@@ -74,22 +74,34 @@ final class SourceOptions {
       description = "The database, 0 to 15, that gets the Redis keys (default: 0).")
   private Optional<Integer> toDatabase = Optional.empty();
 
+  @Option(
+      names = "--from-database",
+      paramLabel = "N",
+      description =
+          "The one database of an RDB file to import (default: all; 0 with --to-database).")
+  private Optional<Integer> fromDatabase = Optional.empty();
+
   SourceOptions(Map<String, String> environment) {
     this.environment = environment;
   }
 
-  /** Refuses options that would have no effect on an import from {@code redis}, or without one. */
-  void requireFit(Optional<RedisAddress> redis) {
-    if (pattern.isPresent() && redis.isEmpty()) {
-      throw CommandFailedException.usage("--match is for an import from redis://");
+  /** Refuses options that have no effect on this source: {@code redis}, an RDB file, or neither. */
+  void requireFit(Optional<RedisAddress> redis, boolean rdb) {
+    if (pattern.isPresent() && redis.isEmpty() && !rdb) {
+      throw CommandFailedException.usage("--match is for an import from redis:// or an RDB file");
     }
     if (evictionAllowed && redis.isEmpty()) {
       throw CommandFailedException.usage("--allow-eviction is for an import from redis://");
     }
-    requireDatabasesFit(redis);
+    requireDatabasesFit(redis, rdb);
+    requireFromDatabaseFit(rdb);
     if (pattern().isEmpty()) {
       throw CommandFailedException.usage("--match: the pattern is empty");
     }
+    requireLoginFit(redis);
+  }
+
+  private void requireLoginFit(Optional<RedisAddress> redis) {
     boolean files = ca.isPresent() || certificate.isPresent() || key.isPresent();
     if (files && redis.filter(RedisAddress::encrypted).isEmpty()) {
       throw CommandFailedException.usage(
@@ -100,12 +112,20 @@ final class SourceOptions {
     }
   }
 
-  private void requireDatabasesFit(Optional<RedisAddress> redis) {
-    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty()) {
+  private void requireFromDatabaseFit(boolean rdb) {
+    if (fromDatabase.isPresent() && (!rdb || allDatabases || fromDatabase.get() < 0)) {
       throw CommandFailedException.usage(
-          "--all-databases and --to-database are for an import from redis://");
+          "--from-database takes the number of a database in an RDB file, without --all-databases");
     }
-    if (allDatabases && (toDatabase.isPresent() || redis.orElseThrow().database() != 0)) {
+  }
+
+  private void requireDatabasesFit(Optional<RedisAddress> redis, boolean rdb) {
+    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty() && !rdb) {
+      throw CommandFailedException.usage(
+          "--all-databases and --to-database are for an import from redis:// or an RDB file");
+    }
+    if (allDatabases
+        && (toDatabase.isPresent() || redis.map(RedisAddress::database).orElse(0) != 0)) {
       throw CommandFailedException.usage(
           "--all-databases keeps the numbers: give no --to-database, and no database in the address");
     }
@@ -118,6 +138,12 @@ final class SourceOptions {
     return allDatabases
         ? DatabaseChoice.ALL
         : new DatabaseChoice(redis.database(), toDatabase.orElse(0), false);
+  }
+
+  DatabaseChoice databasesOfFile() {
+    return fromDatabase.isEmpty() && toDatabase.isEmpty()
+        ? DatabaseChoice.ALL
+        : new DatabaseChoice(fromDatabase.orElse(0), toDatabase.orElse(0), false);
   }
 
   String pattern() {

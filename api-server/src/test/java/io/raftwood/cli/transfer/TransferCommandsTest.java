@@ -77,7 +77,10 @@ class TransferCommandsTest {
   }
 
   @Test
-  void optionsThatWouldHaveNoEffectAreRefused() {
+  void optionsThatWouldHaveNoEffectAreRefused() throws IOException {
+    Files.writeString(file, keys("k", 1));
+    assertThat(run("import", file.toString(), "--verify").err()).contains("--verify is for");
+    assertThat(run("export", "-", "--rdb-dialect", "redis").err()).contains("for --format rdb");
     assertThat(run("import", file.toString(), "--match", "a*").err()).contains("--match is for");
     assertThat(run("import", file.toString(), "--all-databases").err())
         .contains("are for an import from redis://");

@@ -214,6 +214,11 @@ public sealed interface TreeItem {
     return item;
   }
 
+  /** Whether {@code item} begins or ends a tree. A group without trees may have other items. */
+  static boolean isTree(Bytes item) {
+    return decode(item) instanceof Tree;
+  }
+
   private static TreeItem read(ByteReader reader, int tag) {
     switch (tag) {
       case BEGIN:

@@ -1,0 +1,52 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.CommandSession;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Writes keys into the cluster, so that none stays there in part. */
+final class KeyWrites extends KeyDestination {
+  private final ImportSink sink;
+  private final boolean overwrite;
+
+  KeyWrites(CommandSession session, RedisPosition position, boolean overwrite) {
+    super(
+        session,
+        position,
+        overwrite ? "overwrite" : "keep",
+        "The import is not complete. Run it again to resume.");
+    this.sink = new ImportSink(session, overwrite);
+    this.overwrite = overwrite;
+  }
+
+  @Override
+  void skipPresent() {
+    if (!overwrite) {
+      target.present(position.database(), position.unsent()).forEach(position::present);
+    }
+  }
+
+  @Override
+  void begin(List<Bytes> strings, List<Bytes> objects) {
+    position.inFlight(strings, objects);
+    if (overwrite) {
+      // A string replaces the existing key, but elements would be merged into it.
+      target.remove(position.database(), objects);
+    }
+  }
+
+  @Override
+  void send(Consumer<ItemSink> items) {
+    long refused = sink.refused();
+    items.accept(sink);
+    sink.flush();
+    position.refused(sink.refused() - refused);
+  }
+
+  @Override
+  void abandon(Bytes object) {
+    target.remove(position.database(), List.of(object));
+    position.inFlight(List.of(), List.of());
+  }
+}

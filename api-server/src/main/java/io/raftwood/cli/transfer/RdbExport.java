@@ -1,0 +1,89 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.cli.backup.ClusterReader;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.redis.rdb.RdbVersion;
+import io.raftwood.redis.rdb.RdbWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Exports the cluster as an RDB file. That is of one moment and has one checksum, so it starts over
+ * where an export of lines would resume. Methods throw {@link CommandFailedException}.
+ */
+final class RdbExport {
+  private final CommandSession session;
+  private final TransferProgress pace;
+  private final Optional<Path> file;
+  private final OutputStream standardOutput;
+  private RdbVersion version;
+  private boolean begun;
+
+  /** Writes to {@code file}, or else to {@code standardOutput}. */
+  RdbExport(
+      CommandSession session,
+      TransferProgress pace,
+      Optional<Path> file,
+      OutputStream standardOutput,
+      RdbVersion version) {
+    this.session = session;
+    this.pace = pace;
+    this.file = file;
+    this.standardOutput = standardOutput;
+    this.version = version;
+  }
+
+  /** One attempt. */
+  void run(ClusterReader source) throws IOException {
+    if (begun && file.isEmpty()) {
+      throw ExportFile.cannotStartOver();
+    }
+    begun = true;
+    Path spools =
+        file.map(path -> path.toAbsolutePath().getParent())
+            .orElse(Path.of(System.getProperty("java.io.tmpdir")));
+    try (ExportFile out =
+            file.isPresent()
+                ? ExportFile.to(file.get(), source.cluster(), false)
+                : ExportFile.to(standardOutput);
+        RdbWriter writer = new RdbWriter(out.stream(), version, spools)) {
+      boolean trees =
+          RecordPages.read(
+              source,
+              pace,
+              (item, clockMillis) -> {
+                writer.add(item, clockMillis);
+                if (writer.needsNewerVersion()) {
+                  raiseVersion();
+                }
+              });
+      String leftOut = writer.finish(trees);
+      out.done();
+      pace.end();
+      session.warn(
+          String.format(
+              Locale.ROOT,
+              "raftwood: %s for %s, %.1f s",
+              LeftOutKeys.counted(writer.keys()),
+              version.servers(),
+              pace.seconds()));
+      session.warn("raftwood: left out, since RDB cannot hold them: " + leftOut);
+      writer.warning().ifPresent(text -> session.warn("raftwood: warning: " + text));
+    }
+  }
+
+  private void raiseVersion() {
+    if (file.isEmpty()) {
+      throw CommandFailedException.usage(
+          "the export is incomplete: a hash has expiring fields, so give --rdb-dialect redis or valkey");
+    }
+    version = RdbVersion.REDIS;
+    throw ClusterReader.startingOver(
+        "a hash has expiring fields, which need Redis 7.4 (or --rdb-dialect valkey)");
+  }
+}

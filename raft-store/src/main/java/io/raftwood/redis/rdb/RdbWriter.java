@@ -1,0 +1,190 @@
+package io.raftwood.redis.rdb;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseItem;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.RecordKind;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Writes an RDB file from the items of a backup, and counts what the format cannot hold. The same
+ * items give the same bytes. Methods throw {@link UncheckedIOException}. Not thread-safe.
+ */
+public final class RdbWriter implements AutoCloseable {
+  private static final int TABLES_NAMED = 10;
+
+  private final RdbOutput out;
+  private final RdbVersion version;
+  private final Path spoolDirectory;
+  private final NavigableSet<String> tables = new TreeSet<>();
+  private Optional<OpenObject> open = Optional.empty();
+  private int database = -1;
+  private long checksum;
+  private long bytes;
+  private long keys;
+  private long tableRecords;
+  private boolean expiringFields;
+  private boolean disputed;
+
+  private record OpenObject(RdbKey key, ValueWriter value) {}
+
+  /** Writes the header. An object of more than 1 MiB passes through {@code spoolDirectory}. */
+  public RdbWriter(OutputStream stream, RdbVersion version, Path spoolDirectory) {
+    this.version = version;
+    this.spoolDirectory = spoolDirectory;
+    this.out = new RdbOutput(new Summed(stream)).raw(Bytes.utf8(version.header));
+  }
+
+  /** Adds an item of the family of records, unless it has expired by {@code clockMillis}. */
+  public void add(Bytes encoded, long clockMillis) {
+    DatabaseItem item = DatabaseItem.decode(encoded);
+    if (ElementItem.isOne(item.item())) {
+      add(item.database(), ElementItem.decode(item.item()), clockMillis);
+      return;
+    }
+    RecordItem record = RecordItem.decode(item.item());
+    RdbKey key =
+        new RdbKey(item.database(), record.id().name(), Optional.empty(), record.expiryMillis());
+    if (!key.isLiveAt(clockMillis)) {
+      return;
+    }
+    if (record.id().kind() == RecordKind.KEY) {
+      endObject();
+      begin(key, RdbCodes.STRING);
+      out.string(record.value());
+    } else {
+      tableRecords++;
+      tables.add(record.id().table().toUtf8());
+    }
+    if (tables.size() > TABLES_NAMED + 1) {
+      tables.pollLast();
+    }
+  }
+
+  private void add(int itsDatabase, ElementItem item, long clockMillis) {
+    RdbKey key =
+        new RdbKey(itsDatabase, item.object(), Optional.of(item.type()), item.expiryMillis());
+    RdbElement element = RdbElement.of(item);
+    if (!key.isLiveAt(clockMillis) || !element.isLiveAt(clockMillis)) {
+      return;
+    }
+    if (open.isEmpty() || !open.get().key.equals(key)) {
+      endObject();
+      open =
+          Optional.of(
+              new OpenObject(
+                  key, ValueWriter.of(item.type(), version, Optional.of(spoolDirectory))));
+    }
+    expiringFields |= element.expiryMillis() != 0;
+    open.get().value.add(element);
+  }
+
+  private void endObject() {
+    if (open.isPresent()) {
+      begin(open.get().key, open.get().value.encoding());
+      open.get().value.writeTo(out);
+      disputed |= open.get().value.isDisputed();
+      close();
+    }
+  }
+
+  private void begin(RdbKey key, int encoding) {
+    if (key.database() != database) {
+      database = key.database();
+      out.u8(RdbCodes.DATABASE).number(database);
+    }
+    if (key.expiryMillis() != 0) {
+      out.u8(RdbCodes.EXPIRY_MILLIS).little(key.expiryMillis());
+    }
+    out.u8(encoding).string(key.name());
+    keys++;
+  }
+
+  /** Whether the header is wrong, because a field expires. The file must then be written again. */
+  public boolean needsNewerVersion() {
+    return expiringFields && version == RdbVersion.COMMON;
+  }
+
+  /**
+   * Ends the file.
+   *
+   * @param trees whether the cluster has trees
+   * @return what the file lacks, as its auxiliary field {@code raftwood-left-out} says too
+   */
+  public String finish(boolean trees) {
+    endObject();
+    String leftOut = leftOutTables() + (trees ? "the trees; " : "") + "the versions of keys";
+    out.u8(RdbCodes.AUX).string(Bytes.utf8("raftwood-left-out")).string(Bytes.utf8(leftOut));
+    out.u8(RdbCodes.END);
+    out.little(checksum);
+    return leftOut;
+  }
+
+  private String leftOutTables() {
+    if (tables.isEmpty()) {
+      return "";
+    }
+    String named = tables.stream().limit(TABLES_NAMED).collect(Collectors.joining(", "));
+    return "hustdb's tables (%s%s) with %s record%s; "
+        .formatted(
+            named,
+            tables.size() > TABLES_NAMED ? ", ..." : "",
+            tableRecords,
+            tableRecords == 1 ? "" : "s");
+  }
+
+  /** Says if some of the version's servers cannot read the finished file. */
+  public Optional<String> warning() {
+    if (!disputed) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "a stream has a string of 16378 or 2097146 bytes, which newer servers encode differently: "
+            + (version == RdbVersion.COMMON
+                ? "this file is for Redis 7.0; for Redis 8.8 or Valkey 9, export with --rdb-dialect"
+                : "check the file with your server's redis-check-rdb"));
+  }
+
+  public long keys() {
+    return keys;
+  }
+
+  /** The length of the file so far. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Drops an unfinished object. Leaves the stream open. */
+  @Override
+  public void close() {
+    open.ifPresent(object -> object.value.close());
+    open = Optional.empty();
+  }
+
+  private final class Summed extends OutputStream {
+    private final OutputStream stream;
+
+    Summed(OutputStream stream) {
+      this.stream = stream;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value});
+    }
+
+    @Override
+    public void write(byte[] array, int from, int count) throws IOException {
+      checksum = Crc64.update(checksum, array, from, from + count);
+      bytes += count;
+      stream.write(array, from, count);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.raftwood.redis.rdb;
+
+import io.raftwood.kv.ObjectType;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Encodes one object from its elements, in the order of a backup. RDB has counts before what they
+ * count, so nothing is written until all are known. Nothing is compressed.
+ */
+sealed interface ValueWriter extends AutoCloseable permits CollectionWriter, StreamWriter {
+  static ValueWriter of(ObjectType type, RdbVersion version, Optional<Path> spoolDirectory) {
+    return type == ObjectType.STREAM
+        ? new StreamWriter(version, spoolDirectory)
+        : new CollectionWriter(type, version, new Spool(spoolDirectory));
+  }
+
+  void add(RdbElement element);
+
+  /** The byte that names the encoding, once all elements are added. */
+  int encoding();
+
+  void writeTo(RdbOutput out);
+
+  /** Whether only servers that are as old, or as new, as the version can read what was written. */
+  default boolean isDisputed() {
+    return false;
+  }
+
+  @Override
+  void close();
+}
