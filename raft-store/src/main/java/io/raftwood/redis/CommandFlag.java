@@ -36,6 +36,8 @@ public enum CommandFlag {
    */
   ALL_KEYS,
 
+  /** The command does not use the selected database, so its user need not have that. */
+  NO_DATABASE,
   /** The command is sent to every data group. */
   ALL_GROUPS,
   /**

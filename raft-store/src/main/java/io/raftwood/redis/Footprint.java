@@ -70,6 +70,16 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
    * The {@code keys} among a call's checked {@code arguments}, and the target of a {@code MOVE}.
    */
   public static List<DatabaseKey> keysOf(List<Bytes> arguments, int selected, List<Bytes> keys) {
+    int target = targetOf(arguments, selected);
+    return target == selected
+        ? in(selected, keys)
+        : List.of(
+            new DatabaseKey(selected, keys.get(0)),
+            new DatabaseKey(target, keys.get(keys.size() - 1)));
+  }
+
+  /** The database that a {@code MOVE} or {@code COPY} names; otherwise {@code selected}. */
+  public static int targetOf(List<Bytes> arguments, int selected) {
     int target = selected;
     if (is("move", arguments.get(0))) {
       target = databaseOr(selected, arguments.get(2));
@@ -78,11 +88,7 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
         target = is("db", arguments.get(at)) ? databaseOr(selected, arguments.get(at + 1)) : target;
       }
     }
-    return target == selected
-        ? in(selected, keys)
-        : List.of(
-            new DatabaseKey(selected, keys.get(0)),
-            new DatabaseKey(target, keys.get(keys.size() - 1)));
+    return target;
   }
 
   /** The command itself refuses an argument that is no database. */

@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +45,10 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   public GenericCommand inMode(Invocation.Mode mode) {
     return new GenericCommand(invocation.inMode(mode), keys, flags);
+  }
+
+  public GenericCommand confinedTo(DatabaseSet databases) {
+    return new GenericCommand(invocation.confinedTo(databases), keys, flags);
   }
 
   /** Whether the command {@code name} can use keys that its arguments do not name. */

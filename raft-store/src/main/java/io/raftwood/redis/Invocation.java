@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param seed for all random choices of the command
  * @param route routes a command without keys; used for statistics, never for the outcome
  * @param flushable a bit for each database that the receiving node allows to be flushed
+ * @param allowed the databases of the client's user
  */
 public record Invocation(
     List<Bytes> arguments,
@@ -25,7 +27,8 @@ public record Invocation(
     long seed,
     Mode mode,
     Route route,
-    int flushable) {
+    int flushable,
+    DatabaseSet allowed) {
   /** The slots of a transaction's first key, under both rules. */
   public record Route(int byName, int byTag) implements RoutingKey {
     /** The route of a request without keys. */
@@ -68,25 +71,34 @@ public record Invocation(
 
   /** An invocation outside a transaction. */
   public Invocation(List<Bytes> arguments, int database, SlotRange slots, long seed, Mode mode) {
-    this(arguments, database, slots, seed, mode, Route.FIRST_SLOT, 0);
+    this(arguments, database, slots, seed, mode, Route.FIRST_SLOT, 0, DatabaseSet.ALL);
   }
 
   Invocation in(int other) {
-    return new Invocation(arguments, other, slots, seed, mode, route, flushable);
+    return new Invocation(arguments, other, slots, seed, mode, route, flushable, allowed);
   }
 
   public Invocation inMode(Mode other) {
-    return new Invocation(arguments, database, slots, seed, other, route, flushable);
+    return new Invocation(arguments, database, slots, seed, other, route, flushable, allowed);
   }
 
   /** A copy to send to the group that owns the slots {@code owned}. */
   public Invocation routed(SlotRange owned, long drawnSeed, Route by) {
-    return new Invocation(arguments, database, owned, drawnSeed, mode, by, flushable);
+    return new Invocation(arguments, database, owned, drawnSeed, mode, by, flushable, allowed);
   }
 
   /** A copy that may flush {@code databases}. Only the builds of feature level 7 can decode it. */
   public Invocation flushing(int databases) {
-    return new Invocation(arguments, database, slots, seed, mode, route, databases);
+    return new Invocation(arguments, database, slots, seed, mode, route, databases, allowed);
+  }
+
+  /** A copy for a user of {@code databases}. Unless these are all, it needs feature level 7. */
+  Invocation confinedTo(DatabaseSet databases) {
+    return new Invocation(arguments, database, slots, seed, mode, route, flushable, databases);
+  }
+
+  public Invocation withArguments(List<Bytes> others) {
+    return new Invocation(others, database, slots, seed, mode, route, flushable, allowed);
   }
 
   public boolean mayFlush(int other) {

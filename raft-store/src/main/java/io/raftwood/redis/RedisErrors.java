@@ -4,6 +4,10 @@ import io.raftwood.redis.RedisReply.Error;
 
 /** Error replies, in Redis' wording where it has one. */
 public final class RedisErrors {
+  /** The reply to {@code FLUSHALL} of a user who is confined to databases. */
+  public static final Error FORBIDDEN_FLUSHALL =
+      new Error("NOPERM", "this user has no permissions to flush all databases: use FLUSHDB");
+
   /** A value is not a 64-bit integer. */
   public static final Error NOT_AN_INTEGER = Error.of("value is not an integer or out of range");
 
@@ -77,5 +81,10 @@ public final class RedisErrors {
         database == 0
             ? "this would also delete the keys of HTTP clients: set redis.allow-flush to allow it"
             : "flushing a database is not allowed here: redis.allow-flush is false");
+  }
+
+  /** The reply to a user who is confined to other databases. */
+  public static Error forbiddenDatabase(int database) {
+    return new Error("NOPERM", "this user has no permissions to access database " + database);
   }
 }

@@ -17,6 +17,12 @@ public sealed interface RedisListing extends RedisCommand {
     return false;
   }
 
+  /** Whether this is {@code FLUSHALL}. */
+  default boolean flushesAll() {
+    return (this instanceof Of of ? of.listing() : this) instanceof Clear clear
+        && clear.allDatabases();
+  }
+
   /** All keys that match a pattern: {@code KEYS}. */
   record Keys(GlobPattern pattern) implements RedisListing {}
 

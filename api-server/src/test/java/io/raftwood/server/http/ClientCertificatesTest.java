@@ -2,12 +2,14 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.server.client.access.ClientCertificate;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -45,15 +47,17 @@ class ClientCertificatesTest {
 
   private int status(TlsFiles files, String method, String target, String... headers)
       throws IOException {
-    TlsIdentity identity = TlsIdentity.load(files);
-    try (RawClient client =
-        new RawClient(
-            identity
-                .context()
-                .getSocketFactory()
-                .createSocket(InetAddress.getLoopbackAddress(), server.port()))) {
+    try (RawClient client = connect(files)) {
       return client.ask(method, target, headers).status();
     }
+  }
+
+  private RawClient connect(TlsFiles files) throws IOException {
+    return new RawClient(
+        TlsIdentity.load(files)
+            .context()
+            .getSocketFactory()
+            .createSocket(InetAddress.getLoopbackAddress(), server.port()));
   }
 
   private void user(String name, Role... roles) {
@@ -74,6 +78,23 @@ class ClientCertificatesTest {
     assertThat(status(TestCertificates.client("anna"), "GET", READ, other))
         .as("a password that is given counts")
         .isEqualTo(401);
+  }
+
+  @Test
+  void aWatchEndsWhenItsUserLosesTheDatabase() throws IOException {
+    user("root", Role.ADMIN);
+    user("anna", Role.READ);
+    try (RawClient client = connect(TestCertificates.client("anna"))) {
+      client.send(RawClient.head("GET", "/watch?kind=object&db=2&wait=1m"));
+      TestServer.await(
+          "the watch has begun",
+          () ->
+              server.registry.scrape("raftwood_watchers"::equals).get(0)
+                      instanceof GaugeSnapshot gauge
+                  && gauge.getDataPoints().get(0).getValue() > 0);
+      server.confine("anna", DatabaseSet.of(0, 1));
+      assertThat(client.read().orElseThrow().header("Error")).isEqualTo("forbidden:database 2");
+    }
   }
 
   @Test

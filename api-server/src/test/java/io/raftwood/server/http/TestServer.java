@@ -156,6 +156,11 @@ public final class TestServer implements AutoCloseable {
     admin.meta().keepUsersUnconfirmed();
   }
 
+  /** From now on the cluster has this feature level. */
+  public void hasLevel(int level) {
+    admin.hasLevel(level);
+  }
+
   public Collection<Route> routes() {
     return endpoint.routes().all();
   }

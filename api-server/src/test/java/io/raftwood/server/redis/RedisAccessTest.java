@@ -6,6 +6,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -318,6 +319,23 @@ class RedisAccessTest {
       assertThat(client.ask("MULTI")).isEqualTo("+OK\r\n");
       assertThat(client.ask("SET", "k", "1")).isEqualTo("+QUEUED\r\n");
       assertThat(client.ask("GET", "k")).startsWith("-NOPERM ");
+    }
+  }
+
+  @Test
+  void openConnectionsLoseADatabaseWithTheirUser() throws IOException {
+    try (RespClient byPassword = server.connect();
+        RespClient byCertificate = new RespClient(encrypted(TestCertificates.client("anna")))) {
+      byPassword.ask("AUTH", "anna", "pa");
+      byCertificate.ask("SELECT", "1");
+      byCertificate.ask("MULTI");
+      byCertificate.ask("SELECT", "0");
+      assertThat(byCertificate.ask("GET", "k")).isEqualTo("+QUEUED\r\n");
+      server.http.confine("anna", DatabaseSet.of(1));
+      assertThat(byCertificate.ask("EXEC")).startsWith("-NOPERM ");
+      assertThat(byPassword.ask("GET", "k")).isEqualTo(UNKNOWN);
+      byPassword.ask("AUTH", "anna", "pa");
+      assertThat(byPassword.ask("GET", "k")).startsWith("-NOPERM ");
     }
   }
 

@@ -76,7 +76,7 @@ public record BlockingCall(
   BlockingCall after(RedisReply lastIds) {
     Invocation old = command.invocation();
     List<Bytes> fixed = StreamRead.parse(old.arguments()).withLastIds(lastIds);
-    Invocation next = new Invocation(fixed, old.database(), old.slots(), old.seed(), old.mode());
+    Invocation next = old.withArguments(fixed);
     return ofRead(
         new GenericCommand(next, command.keys(), command.flags()),
         StreamRead.parse(fixed),

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.Invocation.Mode;
@@ -43,11 +44,15 @@ public final class InvocationCodec {
             .u64(invocation.seed())
             .varint(arguments.size());
     arguments.forEach(writer::sized);
-    if (!invocation.route().equals(Route.FIRST_SLOT) || invocation.flushable() != 0) {
+    boolean confined = !invocation.allowed().isAll();
+    if (!invocation.route().equals(Route.FIRST_SLOT) || invocation.flushable() != 0 || confined) {
       writer.u16(invocation.route().byName()).u16(invocation.route().byTag());
     }
-    if (invocation.flushable() != 0) {
+    if (invocation.flushable() != 0 || confined) {
       writer.u16(invocation.flushable());
+    }
+    if (confined) {
+      writer.u16(invocation.allowed().bits());
     }
     return writer.toBytes();
   }
@@ -83,12 +88,14 @@ public final class InvocationCodec {
       }
       Route route = Route.FIRST_SLOT;
       int flushable = 0;
+      DatabaseSet allowed = DatabaseSet.ALL;
       if (count <= maxArguments && reader.remaining() > 0) {
         route = new Route(reader.u16(), reader.u16());
         flushable = reader.remaining() > 0 ? reader.u16() : 0;
+        allowed = reader.remaining() > 0 ? DatabaseSet.LAYOUT.read(reader) : allowed;
         reader.expectEnd();
       }
-      return new Invocation(arguments, database, slots, seed, mode, route, flushable);
+      return new Invocation(arguments, database, slots, seed, mode, route, flushable, allowed);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("an invocation: " + e.getMessage());
     }

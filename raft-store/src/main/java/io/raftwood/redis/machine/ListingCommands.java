@@ -61,6 +61,9 @@ final class ListingCommands {
   }
 
   private RedisReply run(RedisListing listing) {
+    if (listing.flushesAll() && !context.allowed().isAll()) {
+      return RedisErrors.FORBIDDEN_FLUSHALL;
+    }
     context.requireWhole(context.database());
     if (listing instanceof RedisListing.Keys keys) {
       return keys(keys.pattern());

@@ -15,6 +15,7 @@ import io.raftwood.redis.machine.command.AbortedException;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
 import io.raftwood.redis.pubsub.machine.FoundSubscriptions;
@@ -50,7 +51,7 @@ final class PubSubCommands {
     return CommandSpec.of(
             new CommandSignature(name, 3, true, 0, 0, 0),
             (context, arguments) -> publish(context, kind, arguments.any(), arguments.any()))
-        .with(CommandFlag.ALLOWED_WHEN_FULL)
+        .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.NO_DATABASE)
         .withKeys(
             arguments -> {
               check(new Topic(kind, arguments.get(1)), arguments.get(2));
@@ -59,7 +60,8 @@ final class PubSubCommands {
   }
 
   private static CommandSpec reading(String name, int arity, CommandSpec.Implementation code) {
-    return CommandSpec.of(new CommandSignature("pubsub|" + name, arity, false, 0, 0, 0), code);
+    return CommandSpec.of(new CommandSignature("pubsub|" + name, arity, false, 0, 0, 0), code)
+        .with(CommandFlag.NO_DATABASE);
   }
 
   private static Topic check(Topic channel, Bytes payload) {
@@ -78,6 +80,7 @@ final class PubSubCommands {
 
   private static RedisReply publish(CommandContext context, Kind kind, Bytes name, Bytes payload) {
     Topic channel = check(new Topic(kind, name), payload);
+    KeyspaceNotifications.databaseOf(name).ifPresent(context::requireAllowed);
     ApplyContext group = context.stored(0).context();
     if (!group.budget().takeMessage(MESSAGE_OVERHEAD + name.length() + payload.length())) {
       throw new AbortedException(RedisErrors.CROWDED);
@@ -108,8 +111,9 @@ final class PubSubCommands {
             pattern.map(GlobPattern::prefix).orElse(Bytes.EMPTY),
             name -> {
               limit.look();
-              if (pattern.isEmpty()
-                  || Topic.matches(pattern.get(), name, context.account()::steps)) {
+              if (KeyspaceNotifications.isVisible(name, context.allowed())
+                  && (pattern.isEmpty()
+                      || Topic.matches(pattern.get(), name, context.account()::steps))) {
                 names.computeIfAbsent(name, limit::reply);
               }
             });
@@ -123,7 +127,8 @@ final class PubSubCommands {
     List<RedisReply> replies = new ArrayList<>();
     for (Bytes name : arguments.rest()) {
       replies.add(limit.reply(name));
-      replies.add(new RedisReply.Number(found.subscribers(new Topic(kind, name))));
+      boolean visible = KeyspaceNotifications.isVisible(name, context.allowed());
+      replies.add(new RedisReply.Number(visible ? found.subscribers(new Topic(kind, name)) : 0));
     }
     return new RedisReply.Array(replies);
   }

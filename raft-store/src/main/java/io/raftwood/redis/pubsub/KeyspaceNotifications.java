@@ -5,12 +5,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.GlobPattern;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Keyspace notifications: their channels and payloads, and the topics that receive them. */
 public final class KeyspaceNotifications {
@@ -28,7 +32,34 @@ public final class KeyspaceNotifications {
   /** The step limit for proving that a pattern matches no channel of the given events. */
   private static final int STEPS_MAX = 1 << 14;
 
+  /** How the channels of each database begin. */
+  private static final List<List<Bytes>> PREFIXES =
+      IntStream.range(0, KvLimits.DATABASES)
+          .mapToObj(
+              db -> List.of(channel("space", db, Bytes.EMPTY), channel("event", db, Bytes.EMPTY)))
+          .toList();
+
   private KeyspaceNotifications() {}
+
+  /** The database whose notifications go to {@code channel}; empty for an ordinary channel. */
+  public static OptionalInt databaseOf(Bytes channel) {
+    if (channel.startsWith(PREFIX)) {
+      for (int database = 0; database < PREFIXES.size(); database++) {
+        for (Bytes prefix : PREFIXES.get(database)) {
+          if (channel.startsWith(prefix)) {
+            return OptionalInt.of(database);
+          }
+        }
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  /** Whether a user of {@code databases} may see {@code channel} and its messages. */
+  public static boolean isVisible(Bytes channel, DatabaseSet databases) {
+    OptionalInt database = databases.isAll() ? OptionalInt.empty() : databaseOf(channel);
+    return database.isEmpty() || databases.contains(database.getAsInt());
+  }
 
   /**
    * Whether {@code topic} asks for notifications. They cannot be turned off, so a pattern such as

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
@@ -15,6 +16,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,18 @@ class GenericCommandTest {
     assertThat(InvocationCodec.decode(InvocationCodec.encode(routed))).isEqualTo(routed);
     assertThatThrownBy(() -> InvocationCodec.decode(PAYLOAD.concat(Bytes.fromHex("00010400"))))
         .isInstanceOf(MalformedBytesException.class);
+  }
+
+  @Test
+  void aConfinedUsersDatabasesComeLast() {
+    Invocation confined =
+        new GenericCommand(INVOCATION, List.of(), Set.of())
+            .confinedTo(DatabaseSet.of(3))
+            .invocation();
+    Bytes payload = PAYLOAD.concat(Bytes.fromHex("00000000" + "0000" + "0008"));
+
+    assertThat(InvocationCodec.encode(confined)).isEqualTo(payload);
+    assertThat(InvocationCodec.decode(payload)).isEqualTo(confined);
   }
 
   @Test

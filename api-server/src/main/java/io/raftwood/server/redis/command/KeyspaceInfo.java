@@ -2,6 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Gives {@code INFO} its section {@code keyspace}. All groups have to be asked for it, and clients
  * call {@code INFO} to see whether a node is alive: so the section is left out rather than awaited
- * for long. It is also left out for a user who may not read.
+ * for long. It is also left out for a user who may not read, and shows only the user's databases.
  */
 public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node, Sections sections)
     implements LocalCommand.Body {
@@ -52,23 +53,25 @@ public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node
     if (!wanted || !session.user().may(Role.READ) || !node.ready().getAsBoolean()) {
       return CompletableFuture.completedFuture(sections.reply(session, arguments, Map.of()));
     }
+    DatabaseSet shown = session.user().databases();
     LongReads threads = shared.longReads();
     RequestOptions options = shared.options(threads.executor(), Optional.empty());
     return threads
         .queue(options.deadline(), () -> store.list(new RedisListing.Sizes(), options, bytes -> {}))
-        .thenApply(done -> Map.of("Keyspace", lines(((RedisReply.Array) done.value()).replies())))
+        .thenApply(
+            done -> Map.of("Keyspace", lines(((RedisReply.Array) done.value()).replies(), shown)))
         .orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)
         .exceptionally(failure -> Map.of())
         .thenApplyAsync(more -> sections.reply(session, arguments, more), session.executor());
   }
 
   /** Clients expect the field {@code expires}, so it is "unknown" if it was not counted. */
-  private static String lines(List<RedisReply> sizes) {
+  private static String lines(List<RedisReply> sizes, DatabaseSet shown) {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < sizes.size(); i += 2) {
       long keys = ((RedisReply.Number) sizes.get(i)).number();
       long expiring = ((RedisReply.Number) sizes.get(i + 1)).number();
-      if (keys > 0) {
+      if (keys > 0 && shown.contains(i / 2)) {
         lines.append("db").append(i / 2).append(":keys=").append(keys).append(",expires=");
         lines.append(expiring < 0 ? "unknown" : Long.toString(expiring)).append("\r\n");
       }

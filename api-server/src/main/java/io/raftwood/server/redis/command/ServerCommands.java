@@ -112,6 +112,7 @@ public final class ServerCommands {
               + "database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
                   .formatted(database, KvLimits.DATABASE_LEVEL, level));
     }
+    Refusals.requireDatabase(session.user(), database);
     session.select(database);
     return OK;
   }

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** {@code MULTI EXEC DISCARD WATCH UNWATCH}. */
 public final class TransactionCommands {
@@ -89,6 +90,7 @@ public final class TransactionCommands {
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "watch");
     }
+    Refusals.requireDatabase(session.user(), session.database());
     List<Watched> keys =
         RedisSyntax.keys(arguments).stream()
             .map(key -> new Watched(session.database(), key))
@@ -119,6 +121,7 @@ public final class TransactionCommands {
     if (ended.refused()) {
       throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
     }
+    requireDatabases(session, ended);
     if (ended.changed()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
@@ -140,6 +143,14 @@ public final class TransactionCommands {
                     : out -> out.reply(done));
   }
 
+  /** The user may have lost a database since it was watched, or its {@code SELECT} was queued. */
+  private static void requireDatabases(Session session, OpenTransaction.Ended ended) {
+    Stream.concat(
+            ended.watched().keySet().stream().map(Watched::database),
+            ended.calls().stream().flatMap(call -> call.selects().stream()))
+        .forEach(database -> Refusals.requireDatabase(session.user(), database));
+  }
+
   /**
    * Binds each request to the database selected at its position, and to a form that never waits.
    */
@@ -152,7 +163,7 @@ public final class TransactionCommands {
             case "select" -> call.with(decideSelect(scratch, call));
             case "client" -> TrackingCommands.inTransaction(session, call);
             case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
-            default -> call.in(scratch.database());
+            default -> call.in(scratch);
           });
     }
     return resolved;

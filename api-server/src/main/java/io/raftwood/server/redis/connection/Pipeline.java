@@ -61,7 +61,7 @@ final class Pipeline {
     ParsedRequest call = waiting.remove();
     bytes -= call.request().bytes() + CALL_OVERHEAD;
     taken++;
-    return call.in(session.database());
+    return call.in(session);
   }
 
   /** Undoes the last {@link #take}. */
@@ -130,7 +130,7 @@ final class Pipeline {
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
     long together = first.request().bytes();
     while (calls.size() < most) {
-      ParsedRequest next = waiting.element().in(session.database());
+      ParsedRequest next = waiting.element().in(session);
       together += next.request().bytes();
       if (together > TOGETHER_BYTES_MAX || !next.joins(first) || !isAdmitted(next)) {
         break;
@@ -168,7 +168,7 @@ final class Pipeline {
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
     long together = first.request().bytes();
     for (ParsedRequest queued : waiting) {
-      ParsedRequest next = queued.in(session.database());
+      ParsedRequest next = queued.in(session);
       together += next.request().bytes();
       if (together > TOGETHER_BYTES_MAX || calls.size() > joinable() || !join.test(next)) {
         break;

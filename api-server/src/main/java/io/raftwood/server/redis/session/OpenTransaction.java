@@ -33,6 +33,9 @@ public final class OpenTransaction {
   private boolean refused;
   private boolean changed;
 
+  /** The database of the last queued {@code SELECT}. */
+  private Optional<Integer> selected = Optional.empty();
+
   /** The size of the requests and keys in the log. */
   private long length;
 
@@ -61,6 +64,7 @@ public final class OpenTransaction {
 
   public void open() {
     open = true;
+    selected = Optional.empty();
   }
 
   /** Aborts an open transaction and releases its memory: {@code EXEC} will execute nothing. */
@@ -91,7 +95,7 @@ public final class OpenTransaction {
     return error;
   }
 
-  private static Optional<RedisReply.Error> refusal(ParsedRequest call, ConnectionUser user) {
+  private Optional<RedisReply.Error> refusal(ParsedRequest call, ConnectionUser user) {
     List<Bytes> arguments = call.request().arguments();
     if (call.refusal().isPresent()) {
       // As in Redis, the arguments of a known command are validated only at execution.
@@ -99,15 +103,18 @@ public final class OpenTransaction {
           ? call.refusal()
           : Optional.empty();
     }
+    if (call.selects().isPresent()) {
+      // Refused only at EXEC, it would leave the requests behind it in the wrong database.
+      selected = call.selects();
+      return Refusals.ofDatabase(user, selected.orElseThrow());
+    }
     if (call.own().isPresent()) {
       LocalCommand own = call.own().get();
       return own.takes(arguments)
           ? notWithin(call, own.within() == Within.REFUSED)
           : Optional.of(own.wrongNumber());
     }
-    return Refusals.isAllowed(user, call)
-        ? Optional.empty()
-        : Optional.of(Refusals.forbidden(user, call.name()).reply());
+    return Refusals.ofData(user, call, selected.orElse(call.database()));
   }
 
   /** Commands that must be awaited cannot go into one group's log. */

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
@@ -10,6 +11,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.blocking.BlockingCall;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.redis.resp.Request;
 import io.raftwood.server.redis.session.LocalCommand.Within;
 import java.util.Map;
@@ -78,11 +80,29 @@ public record ParsedRequest(
         Optional.of(refusal));
   }
 
-  /** This request for {@code selected}: a {@code SELECT} may have run since it was parsed. */
-  public ParsedRequest in(int selected) {
+  /**
+   * This request for the database and the user that {@code session} has now: a {@code SELECT} or an
+   * {@code AUTH} may have run since it was parsed.
+   */
+  public ParsedRequest in(Session session) {
+    return in(session.database()).confinedTo(session.user());
+  }
+
+  private ParsedRequest in(int selected) {
     return selected == database || own.isPresent()
         ? this
         : of(request, Map.of(), begunNanos, selected);
+  }
+
+  /** Replicas read no user, so a command whose arguments they parse carries its databases. */
+  private ParsedRequest confinedTo(ConnectionUser user) {
+    if (data.isEmpty()
+        || !(data.get() instanceof GenericCommand generic)
+        || generic.invocation().allowed().equals(user.databases())) {
+      return this;
+    }
+    Optional<RedisCommand> confined = Optional.of(generic.confinedTo(user.databases()));
+    return new ParsedRequest(name, request, begunNanos, database, confined, own, refusal);
   }
 
   /** A copy of this request that executes {@code command}. */
@@ -100,6 +120,18 @@ public record ParsedRequest(
   /** A copy of this request with the arrival time {@code nanos}. */
   public ParsedRequest begunAt(long nanos) {
     return new ParsedRequest(name, request, nanos, database, data, own, refusal);
+  }
+
+  /** The database, if this is a valid {@code SELECT}. */
+  public Optional<Integer> selects() {
+    if (!name.equals("select") || request.arguments().size() != 2) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Arguments.database(request.arguments().get(1)));
+    } catch (RedisSyntaxException e) {
+      return Optional.empty();
+    }
   }
 
   /** Whether this is a blocking command. */

@@ -1,10 +1,17 @@
 package io.raftwood.server.redis.session;
 
 import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.access.ConnectionUser;
+import java.util.Optional;
 
 /** The authentication and permission checks of commands. Pure functions. */
 public final class Refusals {
@@ -31,13 +38,59 @@ public final class Refusals {
   /** Throws unless {@code user} may execute the data command {@code call}. */
   public static void requireData(ConnectionUser user, ParsedRequest call) {
     requireKnown(user);
-    if (!isAllowed(user, call)) {
-      throw forbidden(user, call.name());
+    require(ofData(user, call, call.database()));
+  }
+
+  /** Throws unless {@code user} has {@code database}. */
+  public static void requireDatabase(ConnectionUser user, int database) {
+    require(ofDatabase(user, database));
+  }
+
+  private static void require(Optional<RedisReply.Error> refusal) {
+    if (refusal.isPresent()) {
+      throw new RedisSyntaxException(refusal.get());
     }
   }
 
-  /** Whether {@code user} has the roles for {@code call}, which is about data. */
+  /** Whether {@code user} may execute the data command {@code call}. */
   public static boolean isAllowed(ConnectionUser user, ParsedRequest call) {
+    return ofData(user, call, call.database()).isEmpty();
+  }
+
+  /**
+   * Why {@code user} may not execute {@code call} in {@code selected}. The replicas check what a
+   * script does.
+   */
+  static Optional<RedisReply.Error> ofData(ConnectionUser user, ParsedRequest call, int selected) {
+    if (!hasRoles(user, call)) {
+      return Optional.of(forbidden(user, call.name()).reply());
+    }
+    RedisCommand command = call.data().orElseThrow();
+    if (command instanceof GenericCommand generic
+        && generic.invocation().allowed().equals(DatabaseSet.NONE)) {
+      // A certificate's user has appeared just now. Below level 7 no node may get this command.
+      return Optional.of(NOT_READY);
+    }
+    if (user.databases().isAll()) {
+      return Optional.empty();
+    }
+    if (command instanceof RedisListing listing && listing.flushesAll()) {
+      return Optional.of(user.isUndecided() ? NOT_READY : RedisErrors.FORBIDDEN_FLUSHALL);
+    }
+    if (call.has(CommandFlag.NO_DATABASE)) {
+      return Optional.empty();
+    }
+    return ofDatabase(user, selected)
+        .or(() -> ofDatabase(user, Footprint.targetOf(call.request().arguments(), selected)));
+  }
+
+  static Optional<RedisReply.Error> ofDatabase(ConnectionUser user, int database) {
+    return user.mayUse(database)
+        ? Optional.empty()
+        : Optional.of(user.isUndecided() ? NOT_READY : RedisErrors.forbiddenDatabase(database));
+  }
+
+  private static boolean hasRoles(ConnectionUser user, ParsedRequest call) {
     if (call.has(CommandFlag.ADMIN)) {
       return user.may(Role.ADMIN);
     }

@@ -1,7 +1,9 @@
 package io.raftwood.server.redis.session;
 
 import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.pubsub.Delivery;
+import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
 import io.raftwood.redis.pubsub.Topic;
@@ -178,10 +180,12 @@ public final class Subscriptions {
     if (!session.user().may(Role.READ) && (confirming || !topics.isEmpty())) {
       end();
     }
+    DatabaseSet databases = session.user().databases();
     while (out.held() < OUTPUT_BYTES_MAX && hasMessage(replies)) {
       subscriber
           .flatMap(Subscriber::poll)
           .filter(next -> has(next.topic()))
+          .filter(next -> KeyspaceNotifications.isVisible(next.channel(), databases))
           .ifPresent(next -> push(next, out));
       if (toFlush > 0 && --toFlush == 0) {
         completeFlush();

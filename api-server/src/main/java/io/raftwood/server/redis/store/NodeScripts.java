@@ -85,10 +85,7 @@ public final class NodeScripts {
     List<Bytes> arguments = new ArrayList<>(old.arguments());
     arguments.set(0, EVAL);
     arguments.set(1, text);
-    return new GenericCommand(
-        new Invocation(arguments, old.database(), old.slots(), old.seed(), old.mode()),
-        generic.keys(),
-        generic.flags());
+    return new GenericCommand(old.withArguments(arguments), generic.keys(), generic.flags());
   }
 
   /** Makes these scripts count for {@code SCRIPT EXISTS} and {@code SCRIPT FLUSH}. */

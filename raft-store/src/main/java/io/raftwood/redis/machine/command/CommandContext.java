@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Ownership;
@@ -220,6 +221,7 @@ public final class CommandContext {
   }
 
   private void requireInGroup(DatabaseKey key) {
+    requireAllowed(key.database());
     touched.ifPresent(span -> span.add(key.database(), key));
     Ownership own = reads.ownership();
     // At the first slot epoch a group does not know its slots, and several groups have no tags or
@@ -242,6 +244,18 @@ public final class CommandContext {
   private AbortedException outsideGroup(RedisReply.Error error) {
     touched = Optional.empty();
     return new AbortedException(error);
+  }
+
+  /** The databases of the client's user. */
+  public DatabaseSet allowed() {
+    return invocation.allowed();
+  }
+
+  /** Refuses the command unless the client's user has the database {@code other}. */
+  public void requireAllowed(int other) {
+    if (!allowed().contains(other)) {
+      throw new RefusedException(RedisErrors.forbiddenDatabase(other));
+    }
   }
 
   public boolean mayFlush(int other) {
@@ -278,6 +292,7 @@ public final class CommandContext {
 
   /** Selects a database for the rest of the script. */
   public void select(int other) {
+    requireAllowed(other);
     database = other;
   }
 

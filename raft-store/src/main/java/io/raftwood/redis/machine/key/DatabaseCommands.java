@@ -69,6 +69,7 @@ public final class DatabaseCommands {
 
   private static RedisReply copy(CommandContext context, Arguments arguments) {
     CopyArguments copy = CopyArguments.read(arguments, context.database());
+    context.requireAllowed(copy.target());
     if (copy.target() == context.database()) {
       return context.execute(copy.command());
     }
@@ -94,6 +95,7 @@ public final class DatabaseCommands {
   private static RedisReply move(CommandContext context, Arguments arguments) {
     Bytes key = arguments.key();
     int target = Arguments.database(arguments.any());
+    context.requireAllowed(target);
     if (target == context.database()) {
       throw sameObjects();
     }

@@ -79,7 +79,7 @@ public final class ScriptingCommands {
   private static CommandSpec inAllGroups(
       String name, int arity, boolean writes, CommandSpec.Implementation implementation) {
     return CommandSpec.of(new CommandSignature(name, arity, writes, 0, 0, 0), implementation)
-        .with(CommandFlag.ALL_GROUPS, CommandFlag.NO_SCRIPT);
+        .with(CommandFlag.ALL_GROUPS, CommandFlag.NO_SCRIPT, CommandFlag.NO_DATABASE);
   }
 
   /** Libraries pass an empty string for a key that they do not need: it has no group. */

@@ -1,0 +1,146 @@
+package io.raftwood.server.redis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.server.client.access.CredentialCheckTest;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.http.RawClient;
+import io.raftwood.server.http.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a user of databases 1 and 2 can do, and is told. See also {@link DatabaseIsolationTest}. */
+class ConfinedUserTest {
+  private static final HttpClient CLIENT =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final String LOGIN = "Authorization: " + CredentialCheckTest.basic("shop:p");
+  private static final String NO = "-NOPERM this user has no permissions to access database ";
+
+  private final TestRedis server;
+
+  ConfinedUserTest() throws IOException {
+    server =
+        TestRedis.inMemory(
+            TestServer.settings().with(new AccessSettings(true, 1_000, Optional.empty())));
+    server.http.user("root", "p", Role.values());
+    server.http.user("shop", "p", Role.READ, Role.WRITE);
+    server.http.confine("shop", DatabaseSet.of(1, 2));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  /** The body on one line, or the error. */
+  private String post(String user, String target, String body) throws Exception {
+    HttpResponse<String> response =
+        CLIENT.send(
+            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.http.port() + target))
+                .header("Authorization", CredentialCheckTest.basic(user + ":p"))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    return response
+        .headers()
+        .firstValue("Error")
+        .orElse(response.body().replace("\r\n", " ").strip());
+  }
+
+  private String run(String... commands) throws Exception {
+    return post("shop", "/redis", String.join("\n", commands));
+  }
+
+  @Test
+  void whatNeedsNoDatabaseWorksBeforeSelect() throws Exception {
+    assertThat(run("PING", "CLIENT SETNAME a", "PUBLISH c m", "SCRIPT EXISTS a", "GET k"))
+        .isEqualTo("+PONG +OK :0 *1 :0 " + NO + 0);
+    assertThat(run("SCRIPT LOAD return")).startsWith("$40 ");
+    assertThat(run("WATCH k")).isEqualTo(NO + 0);
+    assertThat(run("MULTI", "SELECT 1", "INCR k", "EXEC")).endsWith("*2 +OK :1");
+  }
+
+  @Test
+  void keysMoveBetweenTheUsersDatabasesOnly() throws Exception {
+    assertThat(run("SELECT 1", "SET k v", "MOVE k 3", "COPY k k DB 0", "MOVE k 2"))
+        .isEqualTo("+OK +OK " + NO + "3 " + NO + "0 :1");
+    String script = "EVAL \"redis.call('select',ARGV[1]) return redis.call('get','k')\" 0 ";
+    assertThat(run("SELECT 1", script + 2, script + 3)).startsWith("+OK $1 v " + NO + 3);
+    assertThat(run("INFO keyspace")).contains("db2:keys=1");
+    assertThat(run("SELECT 2", "FLUSHALL", "DBSIZE", "FLUSHDB", "DBSIZE"))
+        .endsWith("use FLUSHDB :1 +OK :0");
+  }
+
+  @Test
+  void aForbiddenSelectAbortsItsTransaction() throws Exception {
+    assertThat(run("SELECT 1", "SET k v", "MULTI", "SELECT 3", "FLUSHDB", "EXEC", "GET k"))
+        .contains(NO + 3, "-EXECABORT")
+        .endsWith("$1 v");
+  }
+
+  @Test
+  void aLoginKeepsNothingOfTheFormerUsersDatabase() throws Exception {
+    assertThat(run("AUTH root p", "SELECT 3", "WATCH k", "AUTH shop p", "GET k", "MULTI", "EXEC"))
+        .endsWith(NO + "3 +OK " + NO + 3);
+    assertThat(post("shop", "/redis?db=3&revision=0", "WATCH k\nSELECT 1\nMULTI\nEXEC"))
+        .endsWith("+OK " + NO + 3);
+  }
+
+  @Test
+  void notificationsBelongToTheirDatabaseAndOtherChannelsAreShared() throws Exception {
+    try (RespClient client = server.connect()) {
+      client.ask("AUTH", "shop", "p");
+      client.ask("SUBSCRIBE", "__keyspace@11__:k");
+      client.ask("PSUBSCRIBE", "__*");
+      post("root", "/redis", "SELECT 11\nSET k v\nPUBLISH __news m\nSELECT 1\nSET k v");
+      assertThat(client.reply()).contains("__news");
+      assertThat(client.reply()).contains("__keyspace@1__:k");
+      assertThat(run("PUBSUB NUMSUB __keyspace@11__:k")).endsWith(" :0");
+      assertThat(run("PUBLISH __keyevent@11__:expired k")).isEqualTo(NO + 11);
+    }
+  }
+
+  @Test
+  void httpServesTheUsersDatabases() throws Exception {
+    assertThat(post("shop", "/redis?db=2", "SET k v")).isEqualTo("+OK");
+    assertThat(post("shop", "/redis/keys?db=2", "")).contains("aw==");
+    assertThat(post("shop", "/redis/describe?db=2", "aw==")).contains("string");
+    try (RawClient client = server.http.connect()) {
+      client.send(RawClient.head("GET", "/watch?kind=object&db=2", LOGIN));
+      assertThat(client.read(true).orElseThrow().status()).isEqualTo(200);
+    }
+    assertThat(post("shop", "/watch?db=2", "")).isEqualTo("forbidden:database 0");
+    server.http.confine("shop", DatabaseSet.of(0));
+    assertThat(post("shop", "/get?key=k", "")).isEqualTo("not-found");
+    assertThat(post("shop", "/watch?kind=object", "")).isEqualTo("forbidden:database 1");
+  }
+
+  @Test
+  void noMistakeInTheAdminApiGrantsAllDatabases() throws Exception {
+    String put = "/admin/users/put?name=shop&rule=any&roles=read";
+    assertThat(post("root", put + "&databases=1", "p")).startsWith("level-too-low");
+    server.http.hasLevel(FeatureLevel.NEWEST);
+    for (String value : new String[] {"", "=", "=16", "=1,", "=-1", "=all&databases=1"}) {
+      assertThat(post("root", put + "&databases" + value, "p"))
+          .isEqualTo("malformed-parameter:databases");
+    }
+    assertThat(post("root", put + "&db=1", "p")).endsWith("db, use databases");
+    assertThat(post("root", put + ",admin", "p")).isEqualTo("confined-admin");
+    assertThat(post("root", "/admin/users/confine?name=x&databases=1", ""))
+        .isEqualTo("no-such-user");
+    assertThat(post("root", put, "p")).isEmpty();
+    RawClient.Response me = server.http.ask("GET", "/whoami", LOGIN);
+    assertThat(new String(me.body(), UTF_8)).contains("\"roles\":[\"read\"],\"databases\":[1,2]");
+  }
+}
