@@ -173,7 +173,7 @@ record GenericCalls(SplittableRandom random, String template) {
   };
 
   /** A missing word makes other errors in these, and no call whose reply is open. */
-  private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs|lpos|lm|.pop|linsert).*");
+  private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs|lpos|lm|[lr]pop|linsert).*");
 
   private static Map<String, String> parts(String... own) {
     return Stream.of(List.of(own), StreamCalls.PARTS, NewerCalls.PARTS)
