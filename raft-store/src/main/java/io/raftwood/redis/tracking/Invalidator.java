@@ -150,7 +150,7 @@ public final class Invalidator {
   private final class Reader implements EventFeed.Listener {
     @Override
     public void accept(String group, List<Event> page, ChangePosition next) {
-      if (!TestFault.DROP_INVALIDATION.active() || next.revision() % 8 != 0) {
+      if (!TestFault.DROP_INVALIDATION.active() || next.revision() % 3 != 0) {
         table.changed(page.stream().map(KeyEvent.class::cast).toList());
       }
     }
