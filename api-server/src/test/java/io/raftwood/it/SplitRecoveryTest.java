@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -45,12 +47,24 @@ class SplitRecoveryTest {
   static void split(@TempDir Path directory) throws Exception {
     copies = Files.createDirectory(directory.resolve("copies"));
     cluster = EmbeddedCluster.start(ClusterSpec.threeNodes().withNodes(5), directory);
+    new CommandsHere(cluster)
+        .run(
+            "import -",
+            IntStream.range(0, KEYS)
+                .mapToObj(
+                    at ->
+                        JSON.toJSONString(
+                                Map.of("kind", "key", "db", 3, "key", key(at), "value", "v"))
+                            + "\n")
+                .collect(Collectors.joining()))
+        .ok();
     putAll("old");
     formerClusterId = cluster.status(2).clusterId();
 
     cluster.stop(2);
     cluster.node(2).copyData(copies.resolve("before"));
     cluster.start(2);
+    new CommandsHere(cluster).run("admin databases pin 3 --slot 600").ok();
     new Splits(cluster).at(512);
     new Splits(cluster).at(768);
     PlacementAdmin admin = new PlacementAdmin(cluster);
@@ -92,6 +106,7 @@ class SplitRecoveryTest {
     recover();
     cluster.start(2);
     assertValues(slot -> "new");
+    assertPinned();
   }
 
   @Test
@@ -102,6 +117,7 @@ class SplitRecoveryTest {
         .anyMatch(line -> line.startsWith("data-1: no log is left; starts from data-0 on n3"));
     cluster.start(2);
     assertValues(slot -> slot < 768 ? "old" : "new");
+    assertPinned();
   }
 
   @Test
@@ -125,6 +141,16 @@ class SplitRecoveryTest {
             cluster.check().stream()
                 .anyMatch(check -> check.group().equals("meta") && check.equalOn(4)),
         cluster::logs);
+  }
+
+  /** Database 3 was pinned after the copy of n3's disk, and before the splits. */
+  private static void assertPinned() {
+    assertThat(JSON.parseObject(ask("/admin/databases")).getJSONArray("databases").getJSONObject(1))
+        .containsEntry("slot", 600)
+        .satisfies(
+            database ->
+                assertThat(database.get("groups").toString())
+                    .startsWith("[{\"group\":\"data-1\",\"keys\":" + KEYS + ","));
   }
 
   private static void stopAll() throws InterruptedException {

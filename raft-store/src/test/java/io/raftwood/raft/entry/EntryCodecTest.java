@@ -16,6 +16,7 @@ import io.raftwood.raft.SlotRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,26 @@ class EntryCodecTest {
         new KernelCommand.Split("g", 512, SlotRule.HASH_TAGS, 3, List.of(new PeerId("h", 9, 4)))
             .toCommand();
     assertKept(golden.get("split"), new Entry(0, List.of(split)));
+  }
+
+  @Test
+  void aRuleKeepsItsEncodingWithAndWithoutPins() {
+    SlotRule pinned = SlotRule.HASH_TAGS.withPin(15, 1).withPin(3, 512);
+    Map.of(
+            SlotRule.HASH_TAGS,
+            "010500",
+            SlotRule.WHOLE_NAME,
+            "010501",
+            pinned,
+            "01050203020380040f01")
+        .forEach(
+            (next, hex) -> {
+              KernelCommand adopt =
+                  new KernelCommand.AdoptRule(SlotRange.ALL, SlotRule.HASH_TAGS, 5, next);
+              assertThat(adopt.toCommand().payload().toHex())
+                  .isEqualTo("0107" + SlotRange.LAYOUT.encode(SlotRange.ALL).toHex() + hex);
+              assertThat(KernelCommand.decode(adopt.toCommand().payload())).isEqualTo(adopt);
+            });
   }
 
   private static void assertKept(Bytes golden, Entry entry) {

@@ -9,6 +9,7 @@ import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
@@ -143,7 +144,11 @@ class PinnedDatabaseTest {
 
   private static RedisCommand parse(int database, String call) {
     List<Bytes> arguments = Stream.of(call.split(" ")).map(Bytes::utf8).toList();
-    return CommandTable.parse(arguments.get(0).toUtf8(), arguments, database).orElseThrow();
+    RedisCommand command =
+        CommandTable.parse(arguments.get(0).toUtf8(), arguments, database).orElseThrow();
+    return command instanceof RedisListing
+        ? CommandTable.listingWithin(arguments, database)
+        : command;
   }
 
   private RedisReply together(RedisCommand... calls) {
