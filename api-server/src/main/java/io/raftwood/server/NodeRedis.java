@@ -102,6 +102,8 @@ final class NodeRedis {
             () -> router.bundle(keys),
             view(),
             node.registry);
+    node.membership.alsoTick(
+        () -> endpoint.context().metrics().statistics().sample(System.nanoTime()));
     http.serveRedis(new RedisGateway(endpoint));
   }
 

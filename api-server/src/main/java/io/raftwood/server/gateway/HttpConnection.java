@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code POST /redis}: a connection that lasts for one HTTP request. The body has the commands and
- * the response their replies. It ends after the last reply, unless the client has subscribed.
- * Confined to the request's I/O thread, but for {@link #leave} and {@link #close}.
+ * the response their replies. It ends after the last reply, unless the client subscribes or
+ * monitors. Confined to the request's I/O thread, but for {@link #leave} and {@link #close}.
  */
 final class HttpConnection implements ClientConnection, LongRequestListener {
   private static final String TYPE = "application/octet-stream";
@@ -105,7 +105,9 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   }
 
   private boolean staysOpen() {
-    return session.listens() && !session.isEnded() && !leaving;
+    return (session.listens() || session.subscriptions().monitors())
+        && !session.isEnded()
+        && !leaving;
   }
 
   @Override

@@ -153,14 +153,22 @@ public final class RedisEndpoint {
   private Map<String, LocalCommand> commands(
       RedisStore store, SharedContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
-    own.addAll(LoginCommands.all());
+    own.addAll(LoginCommands.all(view::redisVersion));
+    own.add(metrics.monitors().command(clients::kill));
     TrackingCommands tracking =
         new TrackingCommands(
             invalidator, view, clients::find, shared.settings().timeouts().request());
     own.add(ClientCommands.command(clients::sessions, clients::kill, tracking));
     KeyspaceInfo.Sections info =
-        InfoCommand.command(
-            settings.version(), clients::sessions, metrics.statistics(), new PubSubMetrics(pubSub));
+        new InfoCommand(
+                settings.version(),
+                view,
+                shared.settings().limits().connectionsMax(),
+                clients::sessions,
+                metrics.statistics(),
+                new PubSubMetrics(pubSub),
+                invalidator.table())
+            ::run;
     own.add(
         new LocalCommand(
             LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
@@ -217,7 +225,7 @@ public final class RedisEndpoint {
             context.shared(),
             context.store(),
             context.bundles(),
-            byName(sentinel.commands()),
+            byName(sentinel.commands(view::redisVersion)),
             context.metrics(),
             new SubscriptionFence(() -> false));
     listen(

@@ -92,6 +92,29 @@ class BlockingPortTest {
   }
 
   @Test
+  void aReadOfTheLastEntryWaitsOnlyForAnEmptyStream() throws IOException {
+    String[] read = "XREAD BLOCK 0 STREAMS other s $ +".split(" ");
+    try (RespClient client = connect("anna")) {
+      client.send(request(read));
+      awaitBlocked(1);
+      admin.ask("XADD", "s", "1-1", "f", "first");
+      assertThat(client.reply()).contains("first");
+      admin.ask("XADD", "s", "2-0", "f", "second");
+      assertThat(client.ask(read)).contains("second").doesNotContain("first");
+    }
+  }
+
+  @Test
+  void aPopWithoutAReplyLeavesNoReceipt() throws IOException {
+    admin.ask("RPUSH", "q", "a");
+    try (RespClient client = connect("anna")) {
+      client.send(request("CLIENT", "REPLY", "OFF") + request("BLPOP", "q", "0"));
+      await(":0", "LLEN", "q");
+      Await.until(LIMIT, () -> "the receipt is gone", () -> cluster.receipts() == 0);
+    }
+  }
+
+  @Test
   void aCloseIsNoticedAlsoBehindMoreCommandsThanAreRead() throws IOException {
     for (int pings : new int[] {0, 20_000}) {
       try (RespClient client = connect("anna")) {

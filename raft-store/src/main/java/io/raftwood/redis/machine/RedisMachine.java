@@ -43,6 +43,7 @@ import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.machine.key.DatabaseCommands;
 import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
+import io.raftwood.redis.machine.script.ScriptingCommands;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.storage.StorageSnapshot;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ public final class RedisMachine implements TransactionalMachine {
   public RedisMachine(BiConsumer<String, SlotSpan> applied, BiConsumer<String, SlotSpan> queried) {
     this.applied = applied;
     this.queried = queried;
+  }
+
+  /** The heap that the compiled scripts of all groups take. */
+  public static long scriptBytes() {
+    return ScriptingCommands.compiledBytes();
   }
 
   @Override

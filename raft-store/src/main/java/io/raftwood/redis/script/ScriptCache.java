@@ -42,6 +42,11 @@ public final class ScriptCache {
     return script;
   }
 
+  /** The heap that the compiled scripts take. */
+  public synchronized long bytes() {
+    return bytes;
+  }
+
   private synchronized void add(Script script) {
     if (scripts.put(script.sha(), script) == null) {
       bytes += weight(script);

@@ -1,15 +1,20 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,10 +41,11 @@ public final class ClientCommands {
             LocalCommand.of("client|info", 2, ClientCommands::info),
             LocalCommand.admin("client|list", -2, commands::list),
             LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
+            LocalCommand.of("client|reply", 3, ClientCommands::reply),
             LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
             // No-ops: clients are never evicted, and keys have no LRU order.
-            LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
-            LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK));
+            LocalCommand.of("client|no-evict", 3, ClientCommands::ignoreSwitch),
+            LocalCommand.of("client|no-touch", 3, ClientCommands::ignoreSwitch));
     return Subcommands.of(
         "client",
         false,
@@ -102,15 +108,59 @@ public final class ClientCommands {
   }
 
   private static Reply info(Session session, List<Bytes> arguments) {
-    return out -> out.text(session.line() + "\n");
+    return out -> out.text(session.info().line() + "\n");
   }
 
   private Reply list(Session session, List<Bytes> arguments) {
-    if (arguments.size() > 2) {
-      throw LocalCommand.refused("CLIENT LIST takes no options here");
-    }
     String lines =
-        sessions.get().stream().map(each -> each.line() + "\n").collect(Collectors.joining());
+        sessions.get().stream()
+            .filter(listed(arguments.subList(2, arguments.size())))
+            .sorted(Comparator.comparingLong(Session::id))
+            .map(each -> each.info().line() + "\n")
+            .collect(Collectors.joining());
     return out -> out.text(lines);
+  }
+
+  /** {@code [TYPE type | ID id ...]}. */
+  private static Predicate<Session> listed(List<Bytes> options) {
+    if (options.isEmpty()) {
+      return each -> true;
+    }
+    String option = Arguments.lower(options.get(0));
+    if (option.equals("type") && options.size() == 2) {
+      return ClientKill.ofType(options.get(1));
+    }
+    if (!option.equals("id") || options.size() == 1) {
+      throw LocalCommand.refused("syntax error");
+    }
+    long[] ids =
+        options.stream()
+            .skip(1)
+            .mapToLong(
+                id ->
+                    RedisNumbers.whole(id)
+                        .orElseThrow(() -> LocalCommand.refused("Invalid client ID")))
+            .sorted()
+            .toArray();
+    return each -> Arrays.binarySearch(ids, each.id()) >= 0;
+  }
+
+  /** The new mode already decides whether this reply is sent. */
+  private static Reply reply(Session session, List<Bytes> arguments) {
+    session.replyIn(
+        switch (Arguments.lower(arguments.get(2))) {
+          case "on" -> ReplyMode.ON;
+          case "off" -> ReplyMode.OFF;
+          case "skip" -> session.replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP;
+          default -> throw LocalCommand.refused("syntax error");
+        });
+    return OK;
+  }
+
+  private static Reply ignoreSwitch(Session session, List<Bytes> arguments) {
+    if (!List.of("on", "off").contains(Arguments.lower(arguments.get(2)))) {
+      throw LocalCommand.refused("syntax error");
+    }
+    return OK;
   }
 }

@@ -70,6 +70,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
       case "laddr" -> each -> Session.text(each.node().address()).equals(text);
       case "user" -> each -> each.userName().equals(text);
       case "id" -> ofId(RedisNumbers.whole(value).orElse(0));
+      case "maxage" -> ofAge(value);
       case "type" -> ofType(value);
       case "skipme" -> skipping(Arguments.lower(value), caller);
       default -> throw LocalCommand.refused("syntax error");
@@ -83,7 +84,17 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
     return each -> each.id() == id;
   }
 
-  private static Predicate<Session> ofType(Bytes type) {
+  private static Predicate<Session> ofAge(Bytes value) {
+    long seconds =
+        RedisNumbers.whole(value)
+            .orElseThrow(() -> LocalCommand.refused("maxage is not an integer or out of range"));
+    if (seconds < 1) {
+      throw LocalCommand.refused("maxage should be greater than 0");
+    }
+    return each -> each.info().ageSeconds() >= seconds;
+  }
+
+  static Predicate<Session> ofType(Bytes type) {
     return switch (Arguments.lower(type)) {
       case "normal" -> each -> !each.listens();
       case "pubsub" -> Session::listens;

@@ -2,16 +2,22 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.tracking.TrackingTable;
 import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,42 +25,41 @@ import java.util.stream.Stream;
 /**
  * {@code INFO}: what clients look up before they begin, and the figures of this node. What is not
  * measured is absent.
+ *
+ * @param version of Raftwood
  */
-public final class InfoCommand {
+public record InfoCommand(
+    String version,
+    NodeView node,
+    int clientsMax,
+    Supplier<Collection<Session>> sessions,
+    Statistics statistics,
+    PubSubMetrics pubSub,
+    TrackingTable tracking) {
   private static final Set<String> ALL = Set.of("all", "default", "everything");
 
-  private final String version;
-  private final Supplier<Collection<Session>> sessions;
-  private final Statistics statistics;
-  private final PubSubMetrics pubSub;
+  private static final String OS =
+      Stream.of("os.name", "os.version", "os.arch")
+          .map(System::getProperty)
+          .collect(Collectors.joining(" "));
 
-  private InfoCommand(
-      String version,
-      Supplier<Collection<Session>> sessions,
-      Statistics statistics,
-      PubSubMetrics pubSub) {
-    this.pubSub = pubSub;
-    this.version = version;
-    this.sessions = sessions;
-    this.statistics = statistics;
-  }
+  /** 40 hexadecimal digits, by which tools notice a restart. */
+  private static final String RUN_ID =
+      ThreadLocalRandom.current()
+          .ints(5)
+          .mapToObj(HexFormat.of()::toHexDigits)
+          .collect(Collectors.joining());
 
-  public static KeyspaceInfo.Sections command(
-      String version,
-      Supplier<Collection<Session>> sessions,
-      Statistics statistics,
-      PubSubMetrics pubSub) {
-    InfoCommand command = new InfoCommand(version, sessions, statistics, pubSub);
-    return command::run;
-  }
-
-  private Reply run(Session session, List<Bytes> arguments, Map<String, String> more) {
+  /** The reply, with {@code more} sections. */
+  public Reply run(Session session, List<Bytes> arguments, Map<String, String> more) {
     Set<String> wanted =
         arguments.stream().skip(1).map(Arguments::lower).collect(Collectors.toSet());
+    Map<String, Supplier<String>> all = sections(session, wanted);
+    more.forEach((name, lines) -> all.put(name, () -> lines));
     String text =
-        Stream.concat(sections(session, wanted).entrySet().stream(), more.entrySet().stream())
+        all.entrySet().stream()
             .filter(section -> asksFor(wanted, section.getKey().toLowerCase(Locale.ROOT)))
-            .map(section -> "# " + section.getKey() + "\r\n" + section.getValue())
+            .map(section -> "# " + section.getKey() + "\r\n" + section.getValue().get())
             .collect(Collectors.joining("\r\n"));
     return out -> out.text(text);
   }
@@ -63,41 +68,68 @@ public final class InfoCommand {
     return wanted.isEmpty() || wanted.contains(section) || ALL.stream().anyMatch(wanted::contains);
   }
 
-  private Map<String, String> sections(Session session, Set<String> wanted) {
-    Runtime runtime = Runtime.getRuntime();
-    long upMillis = ManagementFactory.getRuntimeMXBean().getUptime();
-    Map<String, String> sections = new LinkedHashMap<>();
-    sections.put(
-        "Server",
-        lines(
-            "redis_version:" + ServerCommands.REDIS_VERSION,
-            "raftwood_version:" + version,
-            "redis_mode:standalone",
-            "process_id:" + ProcessHandle.current().pid(),
-            "tcp_port:" + session.node().address().getPort(),
-            "uptime_in_seconds:" + TimeUnit.MILLISECONDS.toSeconds(upMillis)));
-    sections.put(
-        "Clients",
-        lines(
-            "connected_clients:" + sessions.get().size(),
-            "blocked_clients:" + sessions.get().stream().filter(Session::isBlocked).count()));
-    sections.put(
+  private Map<String, Supplier<String>> sections(Session session, Set<String> wanted) {
+    Map<String, Supplier<String>> all = new LinkedHashMap<>();
+    all.put("Server", () -> server(session));
+    all.put("Clients", this::clients);
+    all.put(
         "Memory",
-        lines(
-            "used_memory:" + (runtime.totalMemory() - runtime.freeMemory()),
-            "maxmemory:0",
-            "maxmemory_policy:noeviction"));
-    sections.put("Persistence", lines("loading:0", "aof_enabled:1"));
-    sections.put("Stats", lines(statistics.stats()) + lines(pubSub.stats()));
-    sections.put("Replication", lines("role:master", "connected_slaves:0"));
+        () ->
+            lines(statistics.process().memory())
+                + lines("maxmemory:0", "maxmemory_human:0B", "maxmemory_policy:noeviction"));
+    all.put("Persistence", InfoCommand::persistence);
+    all.put(
+        "Stats",
+        () ->
+            lines(statistics.stats())
+                + lines(pubSub.stats())
+                + lines(
+                    "tracking_total_items:" + tracking.figures().keys(),
+                    "tracking_total_prefixes:" + tracking.figures().prefixes()));
+    all.put("Replication", () -> lines("role:master", "connected_slaves:0"));
+    all.put("CPU", () -> lines(statistics.process().cpu()));
     if (Stream.of("commandstats", "all", "everything").anyMatch(wanted::contains)) {
-      sections.put("Commandstats", lines(statistics.commandStats()));
+      all.put("Commandstats", () -> lines(statistics.commandStats()));
     }
-    if (asksFor(wanted, "errorstats")) {
-      sections.put("Errorstats", lines(statistics.errorStats()));
-    }
-    sections.put("Cluster", lines("cluster_enabled:0"));
-    return sections;
+    all.put("Errorstats", () -> lines(statistics.errorStats()));
+    all.put("Cluster", () -> lines("cluster_enabled:0"));
+    return all;
+  }
+
+  private String server(Session session) {
+    Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
+    return lines(
+        "redis_version:" + node.redisVersion(),
+        "raftwood_version:" + version,
+        "redis_mode:standalone",
+        "os:" + OS,
+        "arch_bits:" + System.getProperty("sun.arch.data.model", "64"),
+        "process_id:" + ProcessHandle.current().pid(),
+        "run_id:" + RUN_ID,
+        "tcp_port:" + session.node().address().getPort(),
+        "server_time_usec:" + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
+        "uptime_in_seconds:" + uptime.toSeconds(),
+        "uptime_in_days:" + uptime.toDays());
+  }
+
+  private String clients() {
+    Collection<Session> all = sessions.get();
+    return lines(
+        "connected_clients:" + all.size(),
+        "maxclients:" + clientsMax,
+        "blocked_clients:" + all.stream().filter(Session::isBlocked).count(),
+        "pubsub_clients:" + all.stream().filter(Session::listens).count(),
+        "tracking_clients:" + tracking.figures().clients());
+  }
+
+  /** Every acknowledged write is on disk, so none waits to be saved. */
+  private static String persistence() {
+    return lines(
+        "loading:0",
+        "rdb_changes_since_last_save:0",
+        "rdb_bgsave_in_progress:0",
+        "aof_enabled:1",
+        "aof_rewrite_in_progress:0");
   }
 
   private static String lines(String... lines) {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code HELLO AUTH ACL}: protocol negotiation and authentication. */
 public final class LoginCommands {
@@ -58,9 +59,12 @@ public final class LoginCommands {
     }
   }
 
-  public static List<LocalCommand> all() {
+  public static List<LocalCommand> all(Supplier<String> version) {
     return List.of(
-        new LocalCommand(LocalCommand.form("hello", -1), true, LoginCommands::hello)
+        new LocalCommand(
+                LocalCommand.form("hello", -1),
+                true,
+                (session, arguments) -> hello(session, arguments, version.get()))
             .within(Within.REFUSED),
         new LocalCommand(LocalCommand.form("auth", -2), true, LoginCommands::auth)
             .within(Within.REFUSED),
@@ -85,11 +89,12 @@ public final class LoginCommands {
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 
-  private static CompletableFuture<Reply> hello(Session session, List<Bytes> arguments) {
+  private static CompletableFuture<Reply> hello(
+      Session session, List<Bytes> arguments, String version) {
     HelloArguments greeting = greeting(session, arguments);
     return greeting.login().isPresent()
-        ? logIn(session, greeting.login().get(), done -> greet(session, greeting))
-        : CompletableFuture.completedFuture(greet(session, greeting));
+        ? logIn(session, greeting.login().get(), done -> greet(session, greeting, version))
+        : CompletableFuture.completedFuture(greet(session, greeting, version));
   }
 
   private static HelloArguments greeting(Session session, List<Bytes> arguments) {
@@ -126,7 +131,7 @@ public final class LoginCommands {
     return (int) version;
   }
 
-  private static Reply greet(Session session, HelloArguments greeting) {
+  private static Reply greet(Session session, HelloArguments greeting, String version) {
     boolean sentinel = session.node().sentinel();
     if (!session.user().isAdmitted() && !sentinel) {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
@@ -140,7 +145,7 @@ public final class LoginCommands {
       out.bulk("server");
       out.bulk("redis");
       out.bulk("version");
-      out.bulk(ServerCommands.REDIS_VERSION);
+      out.bulk(version);
       out.bulk("proto");
       out.number(greeting.version());
       out.bulk("id");

@@ -24,6 +24,7 @@ public final class RedisMetrics {
   private final LongSupplier connections;
   private final Statistics statistics;
   private final SlowCommands slow = new SlowCommands();
+  private final Monitors monitors = new Monitors();
 
   /** Cached by command: otherwise each request would cost two lookups by label list. */
   private final Map<String, Points> succeeded = new ConcurrentHashMap<>();
@@ -82,6 +83,10 @@ public final class RedisMetrics {
   /** For {@code SLOWLOG}. */
   public SlowCommands slow() {
     return slow;
+  }
+
+  public Monitors monitors() {
+    return monitors;
   }
 
   public long connections() {

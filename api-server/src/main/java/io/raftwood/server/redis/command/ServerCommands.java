@@ -20,8 +20,6 @@ import java.util.function.Consumer;
 
 /** Connection and server commands, such as {@code PING}, {@code SELECT} and {@code ROLE}. */
 public final class ServerCommands {
-  /** The version whose commands and errors are followed. Some clients refuse older ones. */
-  public static final String REDIS_VERSION = "7.0.15";
 
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
@@ -30,6 +28,7 @@ public final class ServerCommands {
   public static List<LocalCommand> all(NodeView node) {
     return List.of(
         LocalCommand.of("wait", 3, (session, arguments) -> replicas(node, arguments)),
+        LocalCommand.of("waitaof", 4, (session, arguments) -> synced(node, arguments)),
         pingCommand(session -> admitPing(node, session)).within(Within.QUEUED),
         LocalCommand.of("echo", 2, (session, arguments) -> out -> out.bulk(arguments.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
@@ -134,6 +133,23 @@ public final class ServerCommands {
     }
     int replicas = node.heard().get().size() > 1 ? 1 : 0;
     return out -> out.number(replicas);
+  }
+
+  /** {@code WAITAOF}. That majority has also synced the write to disk. */
+  private static Reply synced(NodeView node, List<Bytes> arguments) {
+    long local = Arguments.number(arguments.get(1));
+    if (local < 0 || local > 1) {
+      throw LocalCommand.refused("value is out of range, value must between 0 and 1");
+    }
+    if (RedisNumbers.whole(arguments.get(2)).orElse(-1) < 0) {
+      throw LocalCommand.refused("value is out of range, must be positive");
+    }
+    Reply replicas = replicas(node, arguments.subList(1, arguments.size()));
+    return out -> {
+      out.array(2);
+      out.number(1);
+      replicas.writeTo(out);
+    };
   }
 
   private static Reply time(Session session, List<Bytes> arguments) {

@@ -94,7 +94,7 @@ public final class SlowCommands {
     return shown;
   }
 
-  private static Bytes more(int count, String what) {
+  static Bytes more(int count, String what) {
     return Bytes.utf8("... (" + count + " more " + what + ")");
   }
 

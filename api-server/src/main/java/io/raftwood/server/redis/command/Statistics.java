@@ -6,12 +6,16 @@ import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +30,8 @@ public final class Statistics {
 
   private static final Pattern ERROR_CODE = Pattern.compile("[\\w-]{1,32}");
 
+  private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private final Histogram durations;
   private final LongSupplier expiredKeys;
   private final LongAdder commands = new LongAdder();
@@ -37,6 +43,13 @@ public final class Statistics {
   private final LongAdder misses = new LongAdder();
   private final LongAdder errors = new LongAdder();
   private final Map<String, LongAdder> errorsByCode = new ConcurrentSkipListMap<>();
+
+  private final ProcessUsage process = new ProcessUsage();
+
+  /** The totals of about the last two seconds, the oldest first. */
+  private final Deque<Sample> samples = new ArrayDeque<>();
+
+  private record Sample(long nanos, long commands, long inputBytes, long outputBytes) {}
 
   Statistics(Histogram durations, LongSupplier expiredKeys) {
     this.expiredKeys = expiredKeys;
@@ -91,6 +104,32 @@ public final class Statistics {
     }
   }
 
+  /** Updates the rates and the usage of the process; to be called about twice a second. */
+  public void sample(long nanos) {
+    process.sample();
+    synchronized (samples) {
+      samples.add(new Sample(nanos, commands.sum(), inputBytes.sum(), outputBytes.sum()));
+      while (samples.size() > 2 && nanos - samples.getFirst().nanos() > RATE_NANOS) {
+        samples.removeFirst();
+      }
+    }
+  }
+
+  private double perSecond(ToLongFunction<Sample> total) {
+    synchronized (samples) {
+      if (samples.size() < 2) {
+        return 0;
+      }
+      double seconds = (samples.getLast().nanos() - samples.getFirst().nanos()) / 1e9;
+      return (total.applyAsLong(samples.getLast()) - total.applyAsLong(samples.getFirst()))
+          / seconds;
+    }
+  }
+
+  ProcessUsage process() {
+    return process;
+  }
+
   /** The section {@code Stats} of {@code INFO}. */
   List<String> stats() {
     return List.of(
@@ -98,6 +137,9 @@ public final class Statistics {
         "total_commands_processed:" + commands.sum(),
         "total_net_input_bytes:" + inputBytes.sum(),
         "total_net_output_bytes:" + outputBytes.sum(),
+        "instantaneous_ops_per_sec:" + Math.round(perSecond(Sample::commands)),
+        "instantaneous_input_kbps:" + ProcessUsage.decimal(perSecond(Sample::inputBytes) / 1024),
+        "instantaneous_output_kbps:" + ProcessUsage.decimal(perSecond(Sample::outputBytes) / 1024),
         "rejected_connections:" + rejected.sum(),
         "expired_keys:" + expiredKeys.getAsLong(),
         "evicted_keys:0",

@@ -99,6 +99,8 @@ public final class BlockingRequests {
       receipt.putBack();
     } else {
       unsent.add(new Unsent(receipt, sentBytes + out.length()));
+      // A client that has turned its replies off has nothing to wait for.
+      sent(0);
     }
   }
 

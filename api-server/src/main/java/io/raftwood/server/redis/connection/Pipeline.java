@@ -6,6 +6,7 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.redis.command.Monitors;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Refusals;
@@ -37,9 +38,13 @@ final class Pipeline {
 
   private final Session session;
   private final ByteBudget replies;
+  private final Monitors monitors;
   private final Deque<ParsedRequest> waiting = new ArrayDeque<>();
   private long bytes;
   private long taken;
+
+  /** The calls up to this number have been taken before, and are not shown again. */
+  private long shownUpTo;
 
   /** The calls up to this number have been part of a mixed run. */
   private long mixedUpTo;
@@ -47,9 +52,10 @@ final class Pipeline {
   /** The calls up to this number have waited at the {@link SubscriptionFence}. */
   private long fencedUpTo;
 
-  Pipeline(Session session, ByteBudget replies) {
+  Pipeline(Session session, ByteBudget replies, Monitors monitors) {
     this.session = session;
     this.replies = replies;
+    this.monitors = monitors;
   }
 
   void add(ParsedRequest call) {
@@ -61,6 +67,11 @@ final class Pipeline {
     ParsedRequest call = waiting.remove();
     bytes -= call.request().bytes() + CALL_OVERHEAD;
     taken++;
+    if (taken > shownUpTo) {
+      shownUpTo = taken;
+      session.info().note(call);
+      monitors.show(session, call);
+    }
     return call.in(session);
   }
 

@@ -7,11 +7,13 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +41,16 @@ record ReplySender(
     } else if (failure.isPresent()) {
       calls.forEach(call -> fail(call, failure.get()));
     } else {
-      reply.join().writeTo(out);
+      reply.join().writeTo(outFor(calls.get(0)));
+      // A HELLO takes effect even if its reply is dropped.
+      out.use(session.protocol());
       calls.forEach(call -> finish(call, Outcome.OK.token()));
     }
   }
 
   void fail(ParsedRequest call, Throwable failure) {
     Failure known = Failure.of(failure);
-    out.reply(Failures.error(known));
+    outFor(call).reply(Failures.error(known));
     finish(call, known.outcome().token());
   }
 
@@ -54,11 +58,26 @@ record ReplySender(
     session.memory().work().release();
     RedisReply said =
         call.writes() ? reply : OutputBufferAccount.admitted(reply, context.shared().replies());
-    out.reply(said);
+    outFor(call).reply(said);
     if (call.data().isPresent()) {
       context.metrics().statistics().lookedUp(call.data().get(), said);
     }
     finish(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
+  }
+
+  /** Confirms {@code call}, whose memory a transaction has taken over. */
+  void queued(ParsedRequest call) {
+    outFor(call).status("QUEUED");
+    count(call, Outcome.OK.token());
+  }
+
+  /** The connection's output, or one that is dropped. Subscriptions are always confirmed. */
+  private ReplyWriter outFor(ParsedRequest call) {
+    return session.replyMode() == ReplyMode.ON
+            || call.name().equals("reset")
+            || SubscribeCommands.changesSubscriptions(call)
+        ? out
+        : new ReplyWriter(context.metrics().statistics()::error);
   }
 
   /** Releases the memory of {@code call}, whose reply has been written, and counts it. */
@@ -67,6 +86,11 @@ record ReplySender(
     session.memory().work().release();
     session.transaction().settle();
     session.tracking().replied(call);
+    count(call, outcome);
+  }
+
+  private void count(ParsedRequest call, String outcome) {
+    session.replyIn(session.replyMode().next());
     context.replied(session, blocking.withoutWait(call), outcome);
   }
 }

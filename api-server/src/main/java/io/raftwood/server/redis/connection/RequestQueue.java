@@ -2,7 +2,6 @@ package io.raftwood.server.redis.connection;
 
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.server.client.Outcome;
 import io.raftwood.server.redis.command.LoginCommands;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
@@ -44,7 +43,8 @@ public final class RequestQueue {
     this.context = context;
     this.session = session;
     this.out = out;
-    this.waiting = new Pipeline(session, context.shared().replies());
+    this.waiting = new Pipeline(session, context.shared().replies(), context.metrics().monitors());
+    session.info().measureBy(waiting::bytes, out::length);
     this.untaken = new OutputBufferAccount(out, context.shared().replies());
     this.result = new PendingResult(session.executor(), goOn, session::end);
     session.subscriptions().onMessage(goOn);
@@ -228,8 +228,7 @@ public final class RequestQueue {
     if (refusal.isPresent()) {
       sender.send(call, refusal.get());
     } else {
-      out.status("QUEUED");
-      context.replied(session, blocking.withoutWait(call), Outcome.OK.token());
+      sender.queued(call);
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The commands and events of the Sentinel port. None needs a user: clients seldom have credentials
@@ -47,7 +48,7 @@ public record SentinelPort(MasterElection election, String name) {
   }
 
   /** All commands of the port. */
-  public List<LocalCommand> commands() {
+  public List<LocalCommand> commands(Supplier<String> version) {
     List<LocalCommand> all =
         new ArrayList<>(
             List.of(
@@ -67,9 +68,9 @@ public record SentinelPort(MasterElection election, String name) {
                     command(
                         "sentinel|myid", 2, (now, arguments) -> out -> out.bulk(id(now.self())))),
                 command("role", 1, (now, arguments) -> this::role),
-                command("info", -1, (now, arguments) -> out -> out.text(info(now))),
+                command("info", -1, (now, arguments) -> out -> out.text(info(now, version.get()))),
                 ClientCommands.ofSentinel()));
-    all.addAll(LoginCommands.all());
+    all.addAll(LoginCommands.all(version));
     for (Kind kind : List.of(Kind.CHANNEL, Kind.PATTERN)) {
       all.addAll(SubscribeCommands.local(kind, SentinelPort::requireFew));
     }
@@ -187,12 +188,12 @@ public record SentinelPort(MasterElection election, String name) {
     out.bulk(name);
   }
 
-  private String info(Topology now) {
+  private String info(Topology now, String version) {
     Instance master = now.master();
     return String.join(
         "\r\n",
         "# Server",
-        "redis_version:" + ServerCommands.REDIS_VERSION,
+        "redis_version:" + version,
         "redis_mode:sentinel",
         "run_id:" + id(now.self()),
         "",

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.redis.RedisVersion;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -21,4 +22,8 @@ public record NodeView(
     BooleanSupplier cutOff,
     Supplier<Set<String>> heard,
     LongSupplier expiredKeys,
-    IntSupplier level) {}
+    IntSupplier level) {
+  public String redisVersion() {
+    return RedisVersion.at(level.getAsInt()).text();
+  }
+}

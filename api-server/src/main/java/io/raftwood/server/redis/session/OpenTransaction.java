@@ -62,6 +62,16 @@ public final class OpenTransaction {
     return open;
   }
 
+  /** The number of queued requests. */
+  int size() {
+    return calls.size();
+  }
+
+  /** The memory of the requests and the watched keys. */
+  long bytes() {
+    return bytes;
+  }
+
   public void open() {
     open = true;
     selected = Optional.empty();

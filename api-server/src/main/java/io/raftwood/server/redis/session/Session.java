@@ -1,17 +1,15 @@
 package io.raftwood.server.redis.session;
 
 import io.raftwood.redis.blocking.BlockedCall;
-import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The state of a connection: user, name, database and so on. Confined to the connection's I/O
- * thread, except for {@link #line} and the fields that it shows.
+ * thread, except for {@link #info} and the fields that it shows.
  */
 public final class Session {
   /** The user of a client that sends only a password. */
@@ -28,17 +26,13 @@ public final class Session {
   private final OpenTransaction transaction;
   private final Executor executor;
   private final Subscriptions subscriptions = new Subscriptions(this);
-  private final long openedNanos = System.nanoTime();
-  private volatile Names names = new Names("", "", "");
+  private final ClientInfo info = new ClientInfo(this);
   private volatile int database;
-  private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private volatile Optional<BlockedCall> blockedCall = Optional.empty();
 
+  private ReplyMode replyMode = ReplyMode.ON;
   private boolean ended;
-
-  /** What the client says about itself. */
-  private record Names(String connection, String library, String version) {}
 
   /** Creates a session; {@code executor} hands tasks to the connection's I/O thread. */
   public Session(
@@ -60,7 +54,8 @@ public final class Session {
   /** A copy of this session, on which commands can be tried without effect. */
   public Session scratch() {
     Session copy = new Session(id, client, node, user, memory, NO_THREAD);
-    copy.names = names;
+    copy.rename(name());
+    copy.library(library(), libraryVersion());
     copy.database = database;
     copy.speak(protocol);
     copy.noteUser();
@@ -98,24 +93,25 @@ public final class Session {
   }
 
   public String name() {
-    return names.connection();
+    return info.name;
   }
 
   public void rename(String newName) {
-    names = new Names(newName, library(), libraryVersion());
+    info.name = newName;
   }
 
   /** What the client's library says about itself. */
   public void library(String newName, String newVersion) {
-    names = new Names(name(), newName, newVersion);
+    info.library = newName;
+    info.libraryVersion = newVersion;
   }
 
   public String library() {
-    return names.library();
+    return info.library;
   }
 
   public String libraryVersion() {
-    return names.version();
+    return info.libraryVersion;
   }
 
   public int database() {
@@ -178,6 +174,7 @@ public final class Session {
     user.forget();
     noteUser();
     rename("");
+    replyMode = ReplyMode.ON;
     database = 0;
     protocol = ReplyWriter.FIRST_VERSION;
   }
@@ -191,60 +188,34 @@ public final class Session {
     return ended;
   }
 
-  /** Caches the user's name for {@link #line}, which other threads call. */
+  /** Caches the user's name for {@link #info}, which other threads read. */
   public void noteUser() {
-    userName = user.isAsked() ? user.name().orElse("") : "";
+    info.userName = user.isAsked() ? user.name().orElse("") : "";
   }
 
   /** Notes a user authenticated by certificate, who is known once the client has sent data. */
   public void noteCertificate() {
-    if (userName.isEmpty() && user.isAsked()) {
+    if (info.userName.isEmpty() && user.isAsked()) {
       noteUser();
     }
   }
 
   /** The user that was noted last. */
   public String userName() {
-    String noted = userName;
+    String noted = info.userName;
     return noted.isEmpty() ? DEFAULT_USER : noted;
   }
 
-  /** This connection's line in {@code CLIENT LIST}; from any thread. */
-  public String line() {
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos);
-    return "id="
-        + id
-        + " addr="
-        + text(client)
-        + " laddr="
-        + text(node.address())
-        + " name="
-        + name()
-        + " age="
-        + seconds
-        + " flags="
-        + flags()
-        + " db="
-        + database
-        + " sub="
-        + subscriptions.count(Topic.Kind.CHANNEL)
-        + " psub="
-        + subscriptions.count(Topic.Kind.PATTERN)
-        + " ssub="
-        + subscriptions.count(Topic.Kind.SHARD)
-        + " user="
-        + userName()
-        + " resp="
-        + protocol
-        + " lib-name="
-        + library()
-        + " lib-ver="
-        + libraryVersion();
+  public ClientInfo info() {
+    return info;
   }
 
-  private String flags() {
-    String flags = (listens() ? "P" : "") + (isBlocked() ? "b" : "") + tracking().flags();
-    return flags.isEmpty() ? "N" : flags;
+  public ReplyMode replyMode() {
+    return replyMode;
+  }
+
+  public void replyIn(ReplyMode mode) {
+    replyMode = mode;
   }
 
   /** Formats {@code address} as {@code ip:port}. */

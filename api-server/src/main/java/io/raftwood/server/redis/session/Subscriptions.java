@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 
 /**
- * One connection's confirmed subscriptions, and the delivery of messages to its output. Confined to
- * the connection's I/O thread, except for {@link #count}.
+ * One connection's confirmed subscriptions, and the delivery of messages and of the lines of {@code
+ * MONITOR} to its output. Confined to the connection's I/O thread, except for {@link #count} and
+ * {@link #monitors}.
  */
 public final class Subscriptions {
   /** Above this output size, messages stay queued, where all receivers share one copy. */
@@ -36,6 +37,7 @@ public final class Subscriptions {
 
   private final AtomicIntegerArray counts = new AtomicIntegerArray(Kind.values().length);
   private Optional<Subscriber> subscriber = Optional.empty();
+  private volatile Optional<MonitorQueue> monitor = Optional.empty();
   private Runnable resume = () -> {};
 
   /** Whether a subscription waits for its confirmation, which its messages must not overtake. */
@@ -93,8 +95,20 @@ public final class Subscriptions {
     counts.addAndGet(topic.kind().ordinal(), topics.remove(topic) ? -1 : 0);
   }
 
+  /** Makes the client a monitor; {@code ended} runs when it is none any more. */
+  public MonitorQueue monitor(Runnable ended) {
+    monitor = Optional.of(new MonitorQueue(() -> later(resume), ended));
+    return monitor.get();
+  }
+
+  public boolean monitors() {
+    return monitor.isPresent();
+  }
+
   /** Ends all subscriptions at once. */
   public void clear() {
+    monitor.ifPresent(MonitorQueue::close);
+    monitor = Optional.empty();
     all().forEach(this::remove);
     subscriber.ifPresent(Subscriber::close);
     subscriber = Optional.empty();
@@ -165,6 +179,23 @@ public final class Subscriptions {
 
   /** Whether {@link #write} would pass a message to an empty output. */
   public boolean hasMessage(ByteBudget replies) {
+    return hasLine() || hasDelivery(replies);
+  }
+
+  private boolean hasLine() {
+    return monitors() && !session.isEnded() && monitor.get().size() > 0;
+  }
+
+  private void writeLines(ReplyWriter out) {
+    if (!session.user().may(Role.ADMIN)) {
+      end();
+    }
+    while (out.held() < OUTPUT_BYTES_MAX && hasLine()) {
+      out.status(monitor.orElseThrow().take());
+    }
+  }
+
+  private boolean hasDelivery(ByteBudget replies) {
     return subscriber
         .flatMap(Subscriber::peek)
         .filter(next -> !session.isEnded() && (!confirming || has(next.topic())))
@@ -172,8 +203,11 @@ public final class Subscriptions {
         .isPresent();
   }
 
-  /** Passes messages to {@code out}; ends the connection if its user may read no longer. */
+  /** Passes messages to {@code out}; ends the connection if its user has lost the role. */
   public void write(ReplyWriter out, ByteBudget replies) {
+    if (monitors()) {
+      writeLines(out);
+    }
     if (subscriber.isEmpty()) {
       return;
     }
@@ -181,7 +215,7 @@ public final class Subscriptions {
       end();
     }
     DatabaseSet databases = session.user().databases();
-    while (out.held() < OUTPUT_BYTES_MAX && hasMessage(replies)) {
+    while (out.held() < OUTPUT_BYTES_MAX && hasDelivery(replies)) {
       subscriber
           .flatMap(Subscriber::poll)
           .filter(next -> has(next.topic()))

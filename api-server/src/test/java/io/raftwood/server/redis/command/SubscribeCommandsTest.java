@@ -175,7 +175,8 @@ class SubscribeCommandsTest {
     for (int i = 0; i < 6; i++) {
       reader.reply();
     }
-    assertThat(admin.ask("CLIENT", "LIST")).contains("flags=P db=0 sub=3 psub=2 ssub=1 user=anna");
+    assertThat(admin.ask("CLIENT", "LIST"))
+        .containsPattern("flags=P db=0 sub=3 psub=2 ssub=1 .* user=anna");
     assertThat(admin.ask("INFO", "stats"))
         .contains("pubsub_channels:3\r\npubsub_patterns:2\r\npubsubshard_channels:1\r\n");
     assertThat(server.registry.scrape("raftwood_redis_subscribers"::equals).get(0).getDataPoints())

@@ -66,6 +66,10 @@ public final class ScriptingCommands {
 
   private ScriptingCommands() {}
 
+  public static long compiledBytes() {
+    return COMPILED.bytes();
+  }
+
   private static CommandSpec evaluating(String name, boolean writes, boolean bySha) {
     CommandSpec spec =
         CommandSpec.of(
