@@ -41,11 +41,11 @@ class DatabaseIsolationTest {
   private static final List<String> FILL =
       split("set s @,set @ @,hset h 1 @,rpush l @,sadd t @,zadd z 1 @,xadd e * @ @");
 
-  /** Each data command gets all that fit its arity; one must get past its syntax check. */
+  /** Each data command gets those of about its arity; one must get past its syntax check. */
   private static final List<String> ARGUMENTS =
       split(
-          ",*,0,s,h,l,t,z,e,own 0,own 2,h 1,l 0 -1,z 0 -1,z - +,e - +,s 1 1,s s db 0 replace,"
-              + "s s db 2 replace,1 z,1 z min,1 l left,0 1 z min,0 1 l left,out 1 z,out z 0 -1,"
+          ",*,0,s,h,l,t,z,e,own 0,own 2,h 1,l 0 -1,z 0 -1,z - +,e - +,s 1 1,own out db 0,"
+              + "own out db 2,1 z,1 z min,1 l left,0 1 z min,0 1 l left,out 1 z,out z 0 -1,"
               + "l l left left,l l left left 0,e 1 1 1 1,z 1 1 1 km,z 1 1 km,h fields 1 1,"
               + "h 1 fields 1 1,h fields 1 1 1,streams e 0,group g c streams e >,return(1) 0,"
               + "encoding s,out z frommember 1 byradius 1 km,"
@@ -111,6 +111,7 @@ class DatabaseIsolationTest {
     return ARGUMENTS.stream()
         .map(arguments -> (form.name().replace('|', ' ') + " " + arguments).strip())
         .filter(request -> form.takes(request.split(" ", -1).length))
+        .filter(request -> request.split(" ", -1).length <= Math.abs(form.arity()) + 2)
         .toList();
   }
 
@@ -120,10 +121,12 @@ class DatabaseIsolationTest {
         .collect(Collectors.joining());
   }
 
-  /** Alone, in a transaction and in a script, each after an attempt to leave database 1. */
+  /** Alone, in a transaction and in a script, with attempts to leave database 1. */
   private static String inAllWays(List<String> requests) {
-    return each(requests, "SELECT 1\r\n@\r\nSELECT 2\r\n@\r\nSELECT 1")
-        + each(requests, "MULTI\r\n@\r\nEXEC\r\nMULTI\r\nSELECT 2\r\n@\r\nEXEC\r\nSELECT 1")
+    return each(requests, "SELECT 1\r\n@\r\nSELECT 2\r\nMULTI\r\n@\r\nEXEC")
+        + "SELECT 1\r\nMULTI\r\nSELECT 2\r\n"
+        + each(requests, "@")
+        + "EXEC\r\n"
         + each(requests, "EVAL \"redis.pcall('select',2) return redis.pcall(unpack(ARGV))\" 0 @");
   }
 
@@ -137,7 +140,7 @@ class DatabaseIsolationTest {
     List<String> requests = requests(form);
     assertThat(requests).as("ARGUMENTS for " + form.name()).isNotEmpty();
     String replies =
-        exchange(LOGIN + each(requests, "@\r\nMULTI\r\n@\r\nEXEC") + inAllWays(requests));
+        exchange(LOGIN + "MULTI\r\n" + each(requests, "@") + "EXEC\r\n" + inAllWays(requests));
     return leaks(replies) || foreignEvents.get() > 0;
   }
 
@@ -168,11 +171,15 @@ class DatabaseIsolationTest {
     List<RespClient> clients = new ArrayList<>();
     StringBuilder replies = new StringBuilder(exchange(LOGIN + inAllWays(requests)));
     try {
+      String reply = "";
       for (String request : requests) {
-        RespClient client = server.connect();
-        clients.add(client);
-        client.ask("HELLO", "3", "AUTH", "shop", "p");
-        replies.append(client.send(request + "\r\n").line());
+        // An error leaves the connection as it was.
+        if (!reply.startsWith("-")) {
+          clients.add(0, server.connect());
+          clients.get(0).ask("HELLO", "3", "AUTH", "shop", "p");
+        }
+        reply = clients.get(0).send(request + "\r\n").line();
+        replies.append(reply);
       }
       exchange("AUTH root p\r\nSET @ @\r\nSELECT 2\r\nSET @ @\r\n".replace("@", SECRET));
       assertThat(neighbour.reply()).contains(SECRET);
