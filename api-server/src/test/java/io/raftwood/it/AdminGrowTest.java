@@ -31,8 +31,8 @@ class AdminGrowTest {
           () -> admin(cluster, "grow --dry-run").err().contains("would break"),
           cluster::logs);
       assertRefusals(cluster);
-      assertThat(admin(cluster, "grow --groups 2 --force --dry-run").out())
-          .contains("split data-1 off data-0 at slot 512", " to n4");
+      assertPinnedDatabasesWork(http);
+      assertPlanAndWarnings(cluster, http);
       assertThat(admin(cluster, "status").out()).doesNotContain("growth");
 
       int coordinator = cluster.awaitLeader("meta");
@@ -53,13 +53,38 @@ class AdminGrowTest {
 
       assertThat(grown.out()).as(grown.err()).endsWith("done\n");
       assertThat(admin(cluster, "grow --groups 2").out())
-          .contains("512..1024", "n4", "no splits or moves");
+          .contains("512..1024", "n4", "no splits or moves")
+          .containsPattern("512\\.\\.1024 .* [12]\n");
       assertThat(admin(cluster, "grow --groups 1").err()).contains("cannot be merged");
       assertThat(http.ask(3, "GET", "/get?key=zz", "", "").text()).isEqualTo("2");
       assertThat(admin(cluster, "guard").out()).contains("mset", "sinter");
+      assertPinnedDatabasesWork(http);
       assertThat(admin(cluster, "check").exitCode()).isZero();
       cancelsASplitThatWaitsForAVoter(cluster);
     }
+  }
+
+  private static void assertPinnedDatabasesWork(PlainHttp http) throws Exception {
+    for (int database = 1; database <= 2; database++) {
+      assertThat(http.ask(3, "POST", "/redis?db=" + database, "", "MSET a 1 zz 2 {t}a 3").text())
+          .startsWith("+OK");
+    }
+  }
+
+  private static void assertPlanAndWarnings(Cluster cluster, PlainHttp http) throws Exception {
+    String dryRun = "grow --groups 2 --force --dry-run";
+    assertThat(admin(cluster, "hash-tags off").exitCode()).isZero();
+    CliRun plan = admin(cluster, dryRun);
+    assertThat(plan.out())
+        .contains("pin database 1 to slot 0, for mset", "pin database 2 to slot 512, for mset")
+        .contains("split data-1 off data-0 at slot 512", " to n4");
+    assertThat(plan.err()).contains("warning: the split guard").doesNotContain("hash tags");
+
+    http.ask(3, "POST", "/redis?db=3", "", "SET {t}b 1");
+    assertThat(admin(cluster, dryRun).err())
+        .contains("warning: hash tags are off, and the key '{t}b' of database 3 has one");
+    assertThat(admin(cluster, "hash-tags on").exitCode()).isZero();
+    assertThat(admin(cluster, dryRun).err()).doesNotContain("hash tags");
   }
 
   private static void assertRefusals(Cluster cluster) throws Exception {

@@ -21,7 +21,7 @@ package io.raftwood.it;
  *       split-free-percents} (of the group, with commas).
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
  *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-scenarios}, the
- *       large {@code redis-clients}.
+ *       large {@code redis-clients}, the {@code plain-keys} beside growing queues.
  * </ul>
  */
 final class TestSettings {

@@ -16,6 +16,9 @@ import java.util.function.Function;
  * fails with {@link io.raftwood.cluster.placement.PlanRefusedException} if the change is refused.
  */
 public interface GrowthAdmin {
+  /** A survey with a growth goal, and what the operator should know about its splits. */
+  record Plan(Survey survey, List<String> warnings) {}
+
   /** Surveys the cluster; changes nothing. */
   CompletableFuture<Survey> look();
 
@@ -23,14 +26,15 @@ public interface GrowthAdmin {
   CompletableFuture<Census> census();
 
   /** What {@link #grow} would return; changes nothing. */
-  CompletableFuture<Survey> plan(OptionalInt groups, boolean force, Deadline deadline);
+  CompletableFuture<Plan> plan(OptionalInt groups, boolean force, Deadline deadline);
 
   /**
-   * Grows to that many data groups, or to as many as suit the nodes.
+   * Grows to that many data groups, or to as many as suit the nodes. Databases that the splits
+   * would break are pinned first.
    *
    * @param force whether to split although atomic requests reach across a cut
    */
-  CompletableFuture<Survey> grow(OptionalInt groups, boolean force, Deadline deadline);
+  CompletableFuture<Plan> grow(OptionalInt groups, boolean force, Deadline deadline);
 
   /** Grows to the groups that {@code ranges} makes of a map; they name their first voters. */
   CompletableFuture<Survey> apply(

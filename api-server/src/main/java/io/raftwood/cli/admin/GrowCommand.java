@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Splits data groups and spreads them over all nodes by size, while the cluster serves.",
+      "First it pins the Redis databases whose requests a split would break, so that each stays whole in one group.",
       "The cluster carries out the plan by itself; repeat the command to see what is left. A split cannot be undone."
     },
     footerHeading = "%nExamples:%n",
@@ -38,7 +39,7 @@ final class GrowCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Split even where atomic requests reach across the cut. They will fail.")
+      description = "Split even if that breaks requests that no pin can keep working.")
   private boolean force;
 
   @Option(names = "--cancel", description = "Stop growing. Finished splits and moves stay.")
@@ -59,6 +60,9 @@ final class GrowCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println(options.json() ? body.strip() : report.plan());
     out.flush();
+    PrintWriter err = spec.commandLine().getErr();
+    report.warnings().forEach(warning -> err.println("warning: " + warning));
+    err.flush();
     if (wait.wanted()) {
       new GrowthWait(spec, options, calls).follow(report.epoch(), wait);
     }

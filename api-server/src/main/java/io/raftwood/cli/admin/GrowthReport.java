@@ -52,13 +52,16 @@ record GrowthReport(JSONObject json) {
 
   /** The planned steps and the resulting groups. */
   String plan() {
-    TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS");
+    TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS", "PINNED DATABASES");
     for (JSONObject group :
         StatusReport.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
       table.add(
           group.getIntValue("firstSlot") + ".." + group.getIntValue("endSlot"),
           StatusReport.size(group.getLongValue("bytes")),
-          PlacementClient.names(group, "voters"));
+          PlacementClient.names(group, "voters"),
+          strings(group, "databases").isEmpty()
+              ? "-"
+              : String.join(",", strings(group, "databases")));
     }
     return table
         + "\n"
@@ -99,7 +102,15 @@ record GrowthReport(JSONObject json) {
     return text.toString();
   }
 
+  List<String> warnings() {
+    return strings(json, "warnings");
+  }
+
   private List<String> steps() {
-    return Objects.requireNonNullElse(json.getList("steps", String.class), List.of());
+    return strings(json, "steps");
+  }
+
+  private static List<String> strings(JSONObject object, String field) {
+    return Objects.requireNonNullElse(object.getList(field, String.class), List.of());
   }
 }

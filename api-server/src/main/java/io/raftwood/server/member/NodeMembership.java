@@ -162,13 +162,20 @@ public final class NodeMembership implements AutoCloseable {
       Executor planning,
       PrometheusRegistry registry) {
     LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get(), spareBytes);
-    Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, guard, planning);
+    Surveyor surveyor =
+        new Surveyor(
+            observer(),
+            runtime.transport(),
+            level,
+            guard,
+            new CensusTaker(cluster, groups, planning),
+            planning);
     GrowthExecutor executor =
         new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);
     runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
     alsoTick(executor::tick);
     new GrowthMetrics(cluster, local, executor::isBlocked).register(registry);
-    return new GrowthRequests(cluster, surveyor, new CensusTaker(cluster, groups, planning), meta);
+    return new GrowthRequests(cluster, surveyor, meta);
   }
 
   /** Executes the group changes that clients of JRaft's {@code CliService} request. */

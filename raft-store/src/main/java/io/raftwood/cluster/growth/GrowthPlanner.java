@@ -94,7 +94,7 @@ public record GrowthPlanner(Survey survey) {
     List<GroupRecord> groups = survey.map().dataGroups();
     long[] weights =
         groups.stream()
-            .mapToLong(group -> Balancer.weight(group.slots(), survey.bytes(group)))
+            .mapToLong(group -> Balancer.weight(group.slots(), survey.divisibleBytes(group)))
             .toArray();
     int[] parts = new int[groups.size()];
     Arrays.fill(parts, 1);

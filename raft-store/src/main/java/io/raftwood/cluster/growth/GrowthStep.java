@@ -5,13 +5,16 @@ import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.SplitStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
  * @param text what it does, or waits for
  * @param blocked whether the wait may need an operator
  */
-public record GrowthStep(Optional<ChangeGrowth> command, String text, boolean blocked) {
+public record GrowthStep(Optional<ClusterCommand> command, String text, boolean blocked) {
   /** Empty if there is no goal, and all data groups are trimmed and in place. */
   public static Optional<GrowthStep> next(Survey survey) {
     Sharding sharding = survey.map().sharding();
@@ -51,6 +54,7 @@ public record GrowthStep(Optional<ChangeGrowth> command, String text, boolean bl
           ChangeGrowth.of(map, Optional.of(goal))
               .with(new SplitStep.Begin(split.parent(), split.cut()));
       return unfinished(survey, parent)
+          .or(() -> pinning(survey, split.cut()))
           .or(
               () ->
                   survey
@@ -75,6 +79,39 @@ public record GrowthStep(Optional<ChangeGrowth> command, String text, boolean bl
         .or(() -> unfinished(survey))
         .or(() -> firsts.values().stream().findFirst())
         .orElse(taking(ChangeGrowth.of(map, Optional.empty()), "finish"));
+  }
+
+  /** Even forced growth waits until it knows which databases it can keep working. */
+  private static Optional<GrowthStep> pinning(Survey survey, int cut) {
+    RuleChange change = survey.map().sharding().ruleChange();
+    if (change.isInProgress()) {
+      return Optional.of(waitingFor(change.activity()));
+    }
+    PinPlan plan = new PinPlan(survey);
+    Optional<String> unknown =
+        survey
+            .guard()
+            .failure()
+            .or(
+                () ->
+                    survey.census().unavailable().stream()
+                        .findFirst()
+                        .filter(
+                            group ->
+                                plan.applied().brokenAt(cut).stream()
+                                    .anyMatch(SeenRequest::isPinnable))
+                        .map(group -> group + " has not reported its databases"));
+    if (unknown.isPresent() || plan.changes().isEmpty()) {
+      return unknown.map(GrowthStep::blockedBy);
+    }
+    String again =
+        change.pins().isEmpty() || change.obstacle().isEmpty()
+            ? ""
+            : " (the last change failed: " + change.obstacle() + ")";
+    return Optional.of(
+        taking(
+            new ClusterCommand.SetPins(plan.changes(), Set.of()),
+            String.join("; ", plan.steps()) + again));
   }
 
   private static GrowthStep moving(Survey survey, GrowthPath.Move move) {
@@ -136,7 +173,7 @@ public record GrowthStep(Optional<ChangeGrowth> command, String text, boolean bl
         .map(node -> waitingFor(group.name() + " is being deleted on " + node));
   }
 
-  private static GrowthStep taking(ChangeGrowth command, String text) {
+  private static GrowthStep taking(ClusterCommand command, String text) {
     return new GrowthStep(Optional.of(command), text, false);
   }
 

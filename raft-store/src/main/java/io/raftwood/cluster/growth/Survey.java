@@ -12,10 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * The cluster state that growth planning needs. Methods that return text describe an obstacle.
@@ -24,25 +23,18 @@ import java.util.function.IntFunction;
  * @param leaders nodes by group
  * @param placed the groups whose configuration is as the map wants it
  * @param guard empty below feature level 7, where the nodes report their own counts
+ * @param census empty unless there are pins, or splits are planned
  */
 public record Survey(
     ClusterMap map,
     Map<String, NodeUsage> nodes,
     Map<String, String> leaders,
     Set<String> placed,
-    SplitGuard guard) {
-  /** A survey with an empty guard. */
-  public Survey(
-      ClusterMap map,
-      Map<String, NodeUsage> nodes,
-      Map<String, String> leaders,
-      Set<String> placed) {
-    this(map, nodes, leaders, placed, SplitGuard.EMPTY);
-  }
-
+    SplitGuard guard,
+    Census census) {
   /** A copy of these observations with another map. */
   public Survey on(ClusterMap other) {
-    return new Survey(other, nodes, leaders, placed, guard);
+    return new Survey(other, nodes, leaders, placed, guard, census);
   }
 
   /** The replicas of {@code group}, by node. */
@@ -58,10 +50,51 @@ public record Survey(
     return replicas(group).values().stream().mapToLong(NodeUsage.Replica::bytes).max().orElse(0);
   }
 
-  /** The size of {@code target}, if all slots of its group hold the same. */
+  /**
+   * The size of {@code target}, if all slots of its group hold the same beside pinned databases.
+   */
   public long bytes(Target target) {
     GroupRecord group = target.groupIn(map);
-    return bytes(group) * width(target.slots()) / width(group.slots());
+    long spread = bytes(group) - storedBytes(group, pinnedIn(group.slots()));
+    return spread * width(target.slots()) / width(group.slots())
+        + storedBytes(group, pinnedIn(target.slots()));
+  }
+
+  /** The bytes that splits can take from {@code group}: all but its largest pinned database. */
+  long divisibleBytes(GroupRecord group) {
+    return bytes(group)
+        - pinnedIn(group.slots()).stream()
+            .mapToLong(database -> storedBytes(group, List.of(database)))
+            .max()
+            .orElse(0);
+  }
+
+  /** Databases are measured before compression, and groups after it. */
+  private long storedBytes(GroupRecord group, List<Integer> databases) {
+    long uncompressed =
+        census.usages().stream()
+            .filter(usage -> usage.group().equals(group.name()))
+            .mapToLong(DatabaseUsage::bytes)
+            .sum();
+    double ratio = Math.min(1, (double) bytes(group) / Math.max(1, uncompressed));
+    return (long) (ratio * databases.stream().mapToLong(this::databaseBytes).sum());
+  }
+
+  /** The databases that are pinned to one of {@code slots}, ascending. */
+  public List<Integer> pinnedIn(SlotRange slots) {
+    Map<Integer, Integer> pins = map.sharding().rule().pins();
+    return pins.keySet().stream().filter(n -> slots.contains(pins.get(n))).sorted().toList();
+  }
+
+  long databaseBytes(int database) {
+    return census.of(database).stream().mapToLong(DatabaseUsage::bytes).sum();
+  }
+
+  /** Whether it is known that no other group has a key of {@code database}. */
+  boolean hasAllKeys(GroupRecord group, int database) {
+    return Stream.concat(
+            census.of(database).stream().map(DatabaseUsage::group), census.unavailable().stream())
+        .allMatch(group.name()::equals);
   }
 
   static int width(SlotRange slots) {
@@ -143,11 +176,7 @@ public record Survey(
     List<SeenRequest> broken = brokenAt(cut);
     return broken.isEmpty()
         ? guard.failure()
-        : Optional.of(
-            ("a split at slot %d would break requests that use keys on both sides: %s."
-                    + " Give such keys a common hash tag ('raftwood admin hash-tags') and run"
-                    + " 'raftwood admin guard clear', or use --force")
-                .formatted(cut, SeenRequest.describe(broken)));
+        : Optional.of(new GrowthAdvice(this).refusal(cut, broken));
   }
 
   /** Why the pins must not become those of {@code next}, unless that is forced. */
@@ -191,14 +220,10 @@ public record Survey(
 
   /** The requests that were seen, and that a split at {@code cut} would break. */
   public List<SeenRequest> brokenAt(int cut) {
-    return brokenAt(cut, map.sharding().rule()::pinOf);
-  }
-
-  /** The same if the databases were pinned to the slots that {@code pins} gives. */
-  public List<SeenRequest> brokenAt(int cut, IntFunction<OptionalInt> pins) {
+    SlotRule rule = map.sharding().rule();
 
     List<SeenRequest> broken =
-        new ArrayList<>(guard.brokenAt(groupAt(cut), cut, map.sharding().rule(), pins));
+        new ArrayList<>(guard.brokenAt(groupAt(cut), cut, rule, rule::pinOf));
     Map<String, Long> counts = new TreeMap<>();
     nodes.values().stream()
         .flatMap(node -> node.crossings().stream())

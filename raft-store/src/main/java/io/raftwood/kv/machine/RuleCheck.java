@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * A query for one page of the search for a name that another slot rule would place in another
  * group.
  *
- * @param slots the group's
+ * @param slots the group's; none in a search {@link #forTags}
  * @param rule the new one
  * @param from the first row to examine; empty at the start
  */
@@ -65,6 +65,17 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
         Layout.inFormat(1, f -> new Page(f.text(Page::obstacle), f.sized(Page::next)));
   }
 
+  /**
+   * Searches instead for any name with a hash tag, outside the databases that {@code rule} pins.
+   */
+  public static RuleCheck forTags(SlotRule rule, Bytes from) {
+    return new RuleCheck(new SlotRange(0, 0), rule.withHashTags(true), from);
+  }
+
+  boolean isForTags() {
+    return slots.isEmpty();
+  }
+
   public Query toQuery() {
     return new Query(SweepMachine.FAMILY, LAYOUT.encode(this));
   }
@@ -74,13 +85,16 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
     int first = from.isEmpty() ? 0 : from.at(0);
     List<Integer> left =
         Databases.used(group).stream()
-            .filter(database -> database >= first && canMove(database, present))
+            .filter(database -> database >= first)
+            .filter(
+                database ->
+                    isForTags() ? rule.pinOf(database).isEmpty() : canMove(database, present))
             .toList();
     if (left.isEmpty()) {
       return new Page("", Bytes.EMPTY);
     }
     // Foreign rows that the new rule gave back to the group would come to life again.
-    if (Sweeper.progress(group).filter(Sweeper.Progress::trimming).isPresent()) {
+    if (!isForTags() && Sweeper.progress(group).filter(Sweeper.Progress::trimming).isPresent()) {
       return new Page(TRIMMING, Bytes.EMPTY);
     }
     int database = left.get(0);
@@ -117,8 +131,7 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
             return Optional.of(new Page("", Bytes.of(database).concat(row)));
           }
           bytes += row.length() + ROW_OVERHEAD;
-          Optional<RecordId> moving =
-              named(row).filter(id -> !slots.contains(id.placement(within)));
+          Optional<RecordId> moving = named(row).filter(id -> isSought(id, within));
           if (moving.isPresent()) {
             return Optional.of(new Page(describe(moving.get(), database), Bytes.EMPTY));
           }
@@ -140,13 +153,23 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
         : Optional.of(RowKeys.recordId(row));
   }
 
-  private static String describe(RecordId id, int database) {
-    Bytes name = id.kind().inTable() ? id.table() : id.name();
+  private boolean isSought(RecordId id, SlotRule within) {
+    return isForTags()
+        ? within.tagOf(placingName(id)).isPresent()
+        : !slots.contains(id.placement(within));
+  }
+
+  private static Bytes placingName(RecordId id) {
+    return id.kind().inTable() ? id.table() : id.name();
+  }
+
+  private String describe(RecordId id, int database) {
+    Bytes name = placingName(id);
     String shown =
         name.slice(0, Math.min(SHOWN_BYTES, name.length())).toUtf8().replaceAll("[^ -~]", "?");
     return (id.kind().inTable() ? "the table '" : "the key '")
         + shown
         + (database == 0 ? "'" : "' of database " + database)
-        + " would belong to another group";
+        + (isForTags() ? " has one" : " would belong to another group");
   }
 }

@@ -137,6 +137,8 @@ public final class SweepMachine implements Machine {
 
   @Override
   public int queryLevel(Bytes query) {
-    return query.equals(DatabaseSize.QUERY.payload()) ? SlotRule.PINS_LEVEL : Ownership.LEVEL;
+    return query.equals(DatabaseSize.QUERY.payload()) || RuleCheck.LAYOUT.decode(query).isForTags()
+        ? SlotRule.PINS_LEVEL
+        : Ownership.LEVEL;
   }
 }

@@ -11,7 +11,10 @@ import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.Census;
+import io.raftwood.cluster.growth.GrowthAdvice;
+import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.GrowthPlanner;
+import io.raftwood.cluster.growth.PinPlan;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.cluster.placement.PlacementRules;
@@ -22,6 +25,7 @@ import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +39,7 @@ import java.util.stream.Stream;
  * Turns an operator's growth request into a command for the meta group: plans it on the newest map,
  * and again if the map has moved on meanwhile. Runs on any node.
  */
-public record GrowthRequests(
-    ClusterDirectory directory, Surveyor surveyor, CensusTaker censuses, MetaGroupAccess meta)
+public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaGroupAccess meta)
     implements GrowthAdmin {
   private static final int REPETITIONS_MAX = 5;
 
@@ -50,19 +53,44 @@ public record GrowthRequests(
 
   @Override
   public CompletableFuture<Census> census() {
-    return CompletableFuture.completedFuture(null).thenCompose(now -> censuses.take());
+    return CompletableFuture.completedFuture(null).thenCompose(now -> surveyor.censuses().take());
   }
 
   @Override
-  public CompletableFuture<Survey> plan(OptionalInt groups, boolean force, Deadline deadline) {
+  public CompletableFuture<Plan> plan(OptionalInt groups, boolean force, Deadline deadline) {
     return newest(deadline)
         .thenCompose(map -> planGrowth(map, groups, force))
-        .thenApply(Planned::survey);
+        .thenApply(Planned::survey)
+        .thenCompose(survey -> warnings(survey, deadline).thenApply(all -> new Plan(survey, all)));
   }
 
+  /** The warnings are collected first, as the splits begin at once. */
   @Override
-  public CompletableFuture<Survey> grow(OptionalInt groups, boolean force, Deadline deadline) {
-    return make(map -> planGrowth(map, groups, force), deadline, REPETITIONS_MAX);
+  public CompletableFuture<Plan> grow(OptionalInt groups, boolean force, Deadline deadline) {
+    Function<ClusterMap, CompletableFuture<Planned>> planning =
+        map -> planGrowth(map, groups, force);
+    Supplier<CompletableFuture<Survey>> again = () -> make(planning, deadline, REPETITIONS_MAX);
+    return newest(deadline)
+        .thenCompose(planning)
+        .thenCompose(
+            planned -> {
+              CompletableFuture<List<String>> warnings = warnings(planned.survey(), deadline);
+              CompletableFuture<Survey> begun =
+                  warnings.thenCompose(known -> propose(planned, deadline, again));
+              return begun.thenCombine(warnings, Plan::new);
+            });
+  }
+
+  private CompletableFuture<List<String>> warnings(Survey survey, Deadline deadline) {
+    if (GrowthPath.of(survey.map()).splits().isEmpty()) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    Survey pinned = new PinPlan(survey).applied();
+    List<String> known = new GrowthAdvice(pinned).warnings();
+    Deadline searchEnd = Deadline.after(Duration.ofNanos(deadline.remainingNanos() / 3));
+    return new TagSearch(surveyor.censuses().client(), surveyor.executor(), pinned.map(), searchEnd)
+        .warning()
+        .thenApply(tags -> Stream.concat(known.stream(), tags.stream()).toList());
   }
 
   @Override
@@ -151,9 +179,10 @@ public record GrowthRequests(
 
   private static void demandSplits(Survey survey, GrowthGoal goal) {
     GrowthPlanner.refuse(survey.absentNode());
+    Survey pinned = new PinPlan(survey).applied();
     for (GroupRecord group : survey.map().dataGroups()) {
       goal.cutsOf(group)
-          .forEach(cut -> GrowthPlanner.refuse(survey.splitObstacle(group, cut, goal.forced())));
+          .forEach(cut -> GrowthPlanner.refuse(pinned.splitObstacle(group, cut, goal.forced())));
     }
   }
 

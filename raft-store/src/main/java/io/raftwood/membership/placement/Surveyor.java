@@ -5,6 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.cluster.growth.SplitGuard;
@@ -40,6 +41,7 @@ public record Surveyor(
     PeerTransport transport,
     IntSupplier level,
     GuardClient guard,
+    CensusTaker censuses,
     Executor executor) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Layout<Integer> CUT = f -> f.count(Integer::longValue, 1, Slot.COUNT - 1);
@@ -63,6 +65,10 @@ public record Surveyor(
     boolean stored = storesGuard();
     CompletableFuture<SplitGuard> seen =
         stored ? currentGuard(map) : CompletableFuture.completedFuture(SplitGuard.EMPTY);
+    CompletableFuture<Census> census =
+        stored && !(cuts.isEmpty() && map.sharding().rule().pins().isEmpty())
+            ? censuses.take()
+            : CompletableFuture.completedFuture(new Census(map, List.of(), List.of()));
     Bytes request = CUTS.encode(stored ? List.of() : cuts);
     Map<String, NodeUsage> nodes = new ConcurrentHashMap<>();
     CompletableFuture<?>[] calls =
@@ -78,7 +84,8 @@ public record Surveyor(
     // A node that fails to respond is missing from the survey.
     return CompletableFuture.allOf(calls)
         .exceptionally(failure -> null)
-        .thenCombineAsync(seen, (done, known) -> observed(map, nodes, known), executor);
+        .thenCompose(done -> census)
+        .thenCombineAsync(seen, (sizes, known) -> observed(map, nodes, known, sizes), executor);
   }
 
   /** Whether the feature level lets the meta group store the split guard. */
@@ -111,7 +118,8 @@ public record Surveyor(
         .exceptionally(failure -> SplitGuard.EMPTY.lacking("the meta group does not respond"));
   }
 
-  private Survey observed(ClusterMap map, Map<String, NodeUsage> nodes, SplitGuard seen) {
+  private Survey observed(
+      ClusterMap map, Map<String, NodeUsage> nodes, SplitGuard seen, Census census) {
     Map<String, String> leaders = new HashMap<>();
     Set<String> placed = new HashSet<>();
     for (GroupRecord group : map.dataGroups()) {
@@ -120,6 +128,6 @@ public record Surveyor(
         placed.add(group.name());
       }
     }
-    return new Survey(map, nodes, leaders, placed, seen);
+    return new Survey(map, nodes, leaders, placed, seen, census);
   }
 }

@@ -20,11 +20,14 @@ import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -51,6 +54,10 @@ class GrowthTest {
   private final Map<String, NodeUsage.State> states = new HashMap<>();
   private final Set<String> moving = new HashSet<>();
   private final List<NodeUsage.Crossing> crossings = new ArrayList<>();
+  private final List<CutCounts> seen = new ArrayList<>();
+  private final List<DatabaseUsage> usages = new ArrayList<>();
+  private final List<String> silent = new ArrayList<>();
+  private Optional<String> guardFailure = Optional.empty();
   private final Random random = new Random(55);
 
   @Test
@@ -153,6 +160,7 @@ class GrowthTest {
 
     crossings.add(new NodeUsage.Crossing(512, "MSET", 2));
     assertBlocked("MSET (12)");
+    assertBlocked("raise the feature level to 7");
     apply(ChangeGrowth.of(map(), Optional.of(new GrowthGoal(goal.targets(), true, true))));
     assertThat(GrowthStep.next(survey()).flatMap(GrowthStep::command)).isPresent();
     free.put("n2", 1000 * MIB);
@@ -167,7 +175,7 @@ class GrowthTest {
   void aGoalKeepsOtherMovesOutUntilItIsCancelled() {
     form(6);
     apply(ChangeGrowth.of(map(), Optional.of(plan())));
-    ChangeGrowth late = GrowthStep.next(survey()).flatMap(GrowthStep::command).orElseThrow();
+    ClusterCommand late = GrowthStep.next(survey()).flatMap(GrowthStep::command).orElseThrow();
     assertThat(place("n1", "n2", "n4"))
         .isEqualTo(new ClusterResult.InvalidPlacement(PlacementRules.GROWING));
 
@@ -184,6 +192,108 @@ class GrowthTest {
         new ClusterCommand.ChangeSplit(new SplitStep.Clone("data-0", 9, map().votersOf("data-0"))));
 
     assertThat(place("n1", "n2", "n4").toString()).contains("data-0 is being split");
+  }
+
+  @Test
+  void databasesThatAnyCutWouldBreakArePinnedAndSpread() {
+    form(4);
+    IntStream.rangeClosed(1, 4).forEach(database -> see("evalsha", 1, 1024, database));
+    see("brpop", 10, 20, 5);
+    Map.of(3, 700, 4, 2, 2, 1, 6, 100).forEach((database, mib) -> store(database, "data-0", mib));
+    GrowthGoal goal = aimAt(4, false);
+
+    PinPlan pins = new PinPlan(survey());
+    assertThat(pins.steps()).hasSize(5).contains("pin database 5 to slot 768, for brpop");
+    assertThat(pins.applied().bytes(goal.targets().get(0)) / MIB).isEqualTo(700 + 321 / 4);
+    assertThat(String.join("\n", new GrowthAdvice(pins.applied()).warnings()))
+        .contains("not 35 days", "reloading them: 6", "database 3 has 87 %");
+    run(goal);
+    assertThat(pinsByGroup()).hasToString("[[3], [4], [2], [1, 5]]");
+  }
+
+  @Test
+  void laterGrowthSpreadsThePinsOfEachGroup() {
+    form(4);
+    IntStream.rangeClosed(1, 15).forEach(database -> see("exec", 1, 1024, database));
+    run(aimAt(1, false));
+    assertThat(pinsByGroup()).hasToString("[[]]");
+    run(aimAt(2, false));
+    List<Integer> lower = pinsByGroup().get(0);
+
+    run(aimAt(8, false));
+    assertThat(pinsByGroup()).map(List::size).containsOnly(1, 2);
+    assertThat(survey().pinnedIn(new SlotRange(0, 512))).isEqualTo(lower);
+  }
+
+  @Test
+  void databaseZeroIsRefusedAndForceStillPinsTheOthers() {
+    form(4);
+    see("mset", 1, 1024, 0);
+    aimAt(2, false);
+    assertBlocked("mset (1). Database 0 cannot be pinned: move the application");
+
+    GrowthGoal forced = aimAt(2, true);
+    guardFailure = Optional.of("incomplete");
+    assertBlocked("incomplete");
+    guardFailure = Optional.empty();
+    see("evalsha", 1, 1024, 7);
+    run(forced);
+    assertThat(pinsByGroup()).hasToString("[[7], []]");
+  }
+
+  @Test
+  void requestsAcrossDatabasesAreRefusedUntilTheseShareASlot() {
+    form(4);
+    see("evalsha", 1, 1024, 1);
+    see("move", 1, 2, 1, 2);
+    GrowthGoal goal = aimAt(2, false);
+    assertBlocked("Stop using databases 1, 2 in one request");
+
+    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 9), Set.of()));
+    run(goal);
+    assertThat(pinsByGroup()).hasToString("[[1, 2], []]");
+  }
+
+  @Test
+  void afterASplitADatabaseIsPinnedOnlyWhereAllItsKeysAre() {
+    form(4);
+    run(aimAt(2, false));
+    see("evalsha", 1, 1024, 1);
+    store(1, "data-0", 1);
+    store(1, "data-1", 1);
+    GrowthGoal goal = aimAt(4, false);
+    assertBlocked("Database 1 has keys in several groups");
+
+    usages.remove(0);
+    silent.add("data-0");
+    assertBlocked("data-0 has not reported its databases");
+    silent.clear();
+    run(goal);
+    assertThat(pinsByGroup()).hasToString("[[], [], [1], []]");
+  }
+
+  /** A request that the cuts from {@code from} to before {@code to} would break. */
+  private void see(String command, int from, int to, int... databases) {
+    int bits = Arrays.stream(databases).map(database -> 1 << database).sum();
+    seen.add(
+        new CutCounts(
+            new CutCounts.Kind(command, bits, SlotRule.WHOLE_NAME),
+            List.of(
+                new CutCounts.Run(CutCounts.ANY_CUT, 1, 1, 0), new CutCounts.Run(from, to, 1, 0))));
+  }
+
+  private void store(int database, String group, long mib) {
+    usages.add(new DatabaseUsage(database, group, 1, mib * MIB));
+  }
+
+  private GrowthGoal aimAt(int groups, boolean forced) {
+    GrowthGoal goal = new GrowthPlanner(survey()).grow(OptionalInt.of(groups), forced);
+    apply(ChangeGrowth.of(map(), Optional.of(goal)));
+    return goal;
+  }
+
+  private List<List<Integer>> pinsByGroup() {
+    return map().dataGroups().stream().map(group -> survey().pinnedIn(group.slots())).toList();
   }
 
   private ClusterResult place(String... voters) {
@@ -216,14 +326,17 @@ class GrowthTest {
     for (int tick = 0; map().sharding().isGrowing(); tick++) {
       assertThat(tick).isLessThan(2_000);
       GrowthStep.next(survey()).flatMap(GrowthStep::command).ifPresent(this::take);
+      apply(new ClusterCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
       states.keySet().removeIf(group -> random.nextInt(3) == 0);
       moving.removeIf(group -> random.nextInt(3) == 0);
     }
     assertThat(GrowthStep.next(survey())).isEmpty();
   }
 
-  private void take(ChangeGrowth command) {
-    for (GroupPreference wish : command.groups()) {
+  private void take(ClusterCommand command) {
+    List<GroupPreference> wishes =
+        command instanceof ChangeGrowth change ? change.groups() : List.of();
+    for (GroupPreference wish : wishes) {
       List<String> before = map().group(wish.group()).orElseThrow().voters();
       assertThat(states).doesNotContainKey(wish.group());
       assertThat(moving).doesNotContain(wish.group());
@@ -260,7 +373,13 @@ class GrowthTest {
     map.dataGroups().forEach(group -> leaders.put(group.name(), group.voters().get(0)));
     Set<String> placed = new HashSet<>(leaders.keySet());
     placed.removeAll(moving);
-    return new Survey(map, nodes, leaders, placed);
+    return new Survey(
+        map,
+        nodes,
+        leaders,
+        placed,
+        new SplitGuard(seen, Duration.ZERO, guardFailure),
+        new Census(map, usages, silent));
   }
 
   private List<NodeUsage.Replica> replicas(ClusterMap map, String node) {

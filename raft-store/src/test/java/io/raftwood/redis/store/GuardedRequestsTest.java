@@ -3,6 +3,8 @@ package io.raftwood.redis.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.fixtures.InMemoryShards;
@@ -97,7 +99,8 @@ class GuardedRequestsTest {
     assertThat(isRefused(shards, "move a 2", false)).isFalse();
     Survey one = survey(shards);
     assertThat(one.ruleObstacle(TAGS.withPin(1, 600))).isEmpty();
-    assertThat(one.brokenAt(512, TAGS.withPin(1, 600)::pinOf)).hasSize(1);
+    ClusterMap pinned = one.map().with(one.map().sharding().withRule(TAGS.withPin(1, 600)));
+    assertThat(one.on(pinned).brokenAt(512)).hasSize(1);
     shards.split(512);
     Survey two = one.on(shards.map());
     assertThat(two.ruleObstacle(TAGS.withPin(1, 600)).orElseThrow())
@@ -120,15 +123,19 @@ class GuardedRequestsTest {
   @Test
   void aGuardThatMayBeIncompleteAllowsOnlyAForcedSplit() {
     var map = new InMemoryShards(TAGS).map();
-    Survey survey =
-        new Survey(map, Map.of(), Map.of(), Set.of(), SplitGuard.EMPTY.lacking("of a test"));
+    Survey survey = survey(map, SplitGuard.EMPTY.lacking("of a test"));
     assertThat(survey.splitObstacle(map.dataGroups().get(0), 512, false)).isPresent();
     assertThat(survey.splitObstacle(map.dataGroups().get(0), 512, true)).isEmpty();
   }
 
   private static Survey survey(InMemoryShards shards) {
     SplitGuard guard = new SplitGuard(shards.crossings().take(), Duration.ZERO, Optional.empty());
-    return new Survey(shards.map(), Map.of(), Map.of(), Set.of(), guard);
+    return survey(shards.map(), guard);
+  }
+
+  private static Survey survey(ClusterMap map, SplitGuard guard) {
+    return new Survey(
+        map, Map.of(), Map.of(), Set.of(), guard, new Census(map, List.of(), List.of()));
   }
 
   private static boolean isRefused(InMemoryShards shards, String request, boolean divides) {

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.GrowthAdmin.Plan;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -9,6 +10,7 @@ import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.GrowthStep;
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.cluster.growth.PinPlan;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.Slot;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/operations/growth.md. All
@@ -40,11 +43,11 @@ public final class GrowthHandler {
   public List<Route> routes() {
     return List.of(
         route("GET", "growth", call -> admin.growth().look()),
-        route(
+        planRoute(
             "GET",
             "plan/grow",
             call -> admin.growth().plan(groups(call), ChangeHandler.force(call), call.deadline())),
-        route(
+        planRoute(
             "POST",
             "grow",
             call -> admin.growth().grow(groups(call), ChangeHandler.force(call), call.deadline())),
@@ -54,6 +57,12 @@ public final class GrowthHandler {
 
   private Route route(
       String method, String path, Function<ApiExchange, CompletableFuture<Survey>> request) {
+    return planRoute(
+        method, path, call -> request.apply(call).thenApply(survey -> new Plan(survey, List.of())));
+  }
+
+  private Route planRoute(
+      String method, String path, Function<ApiExchange, CompletableFuture<Plan>> request) {
     return Route.only(
         method,
         "admin/" + path,
@@ -88,7 +97,10 @@ public final class GrowthHandler {
     return admin.growth().split(group, slot, ChangeHandler.force(call), call.deadline());
   }
 
-  private Reply status(Survey survey) {
+  private Reply status(Plan plan) {
+    Survey survey = plan.survey();
+    PinPlan pins = new PinPlan(survey);
+    Survey pinned = pins.applied();
     ClusterMap map = survey.map();
     Optional<GrowthStep> next = GrowthStep.next(survey);
     List<ReplicaReport> reports = admin.replicas();
@@ -97,7 +109,10 @@ public final class GrowthHandler {
     fields.put("done", next.isEmpty());
     fields.put("blocked", next.filter(GrowthStep::blocked).isPresent());
     next.ifPresent(step -> fields.put("waitingFor", step.text()));
-    fields.put("steps", GrowthPath.of(map).steps());
+    fields.put(
+        "steps",
+        Stream.concat(pins.steps().stream(), GrowthPath.of(map).steps().stream()).toList());
+    fields.put("warnings", plan.warnings());
     map.sharding().pending().ifPresent(split -> fields.put("split", fields(split)));
     map.sharding()
         .goal()
@@ -105,7 +120,7 @@ public final class GrowthHandler {
             goal ->
                 fields.put(
                     "goal",
-                    goal.targets().stream().map(target -> fields(survey, target)).toList()));
+                    goal.targets().stream().map(target -> fields(pinned, target)).toList()));
     fields.put(
         "groups", map.dataGroups().stream().map(group -> fields(survey, group, reports)).toList());
     return AdminHandler.json(fields);
@@ -126,6 +141,7 @@ public final class GrowthHandler {
     fields.put("endSlot", target.slots().to());
     fields.put("voters", target.voters());
     fields.put("bytes", survey.bytes(target));
+    fields.put("databases", survey.pinnedIn(target.slots()));
     return fields;
   }
 

@@ -1,7 +1,7 @@
 import { size } from './bytes.js';
 import { el, mark, table } from './dom.js';
 
-/** @typedef {{firstSlot: number, endSlot: number, voters: string[], bytes: number}} Range */
+/** @typedef {{firstSlot: number, endSlot: number, voters: string[], bytes: number, databases: number[]}} Range */
 /** @typedef {{node: string, state: string, sweptRows: number, copy?: {doneBytes: number, leftBytes: number}}} Replica */
 
 /**
@@ -11,6 +11,7 @@ import { el, mark, table } from './dom.js';
  * @property {boolean} blocked
  * @property {string} [waitingFor]
  * @property {string[]} steps
+ * @property {string[]} [warnings]
  * @property {Range[]} [goal]
  * @property {(Range & {name: string, replicas: Replica[]})[]} groups
  */
@@ -25,11 +26,12 @@ export function progress(growth) {
     group.name,
     slots(group),
     group.replicas.length ? size(group.bytes) : 'unknown',
+    group.databases.join(', '),
     group.replicas.map(activity).join(', '),
   ]);
   return [
     el('h2', {}, 'Data groups'),
-    table(['Group', 'Slots', 'Size', 'Replicas'], rows),
+    table(['Group', 'Slots', 'Size', 'Pinned databases', 'Replicas'], rows),
     growth.waitingFor && el('p', { role: 'status' }, growth.blocked ? mark('bad', 'Blocked: ' + growth.waitingFor) : 'Now: ' + growth.waitingFor),
     ...(growth.steps.length ? [el('h2', {}, 'Growth plan'), ...planned(growth)] : []),
   ];
@@ -40,11 +42,12 @@ export function progress(growth) {
  *
  * @param {Growth} growth
  */
-export function planned({ goal = [], steps }) {
-  const rows = goal.map((range) => [slots(range), size(range.bytes), range.voters.join(', ')]);
+export function planned({ goal = [], steps, warnings = [] }) {
+  const rows = goal.map((range) => [slots(range), size(range.bytes), range.databases.join(', '), range.voters.join(', ')]);
   return [
-    table(['Slots', 'Estimated size', 'Voters (preferred leader first)'], rows, 'No replica moves.'),
+    table(['Slots', 'Estimated size', 'Pinned databases', 'Voters (preferred leader first)'], rows, 'No replica moves.'),
     el('ol', {}, steps.map((step) => el('li', {}, step))),
+    ...warnings.map((warning) => el('p', { class: 'warn' }, '! Warning: ' + warning)),
   ];
 }
 

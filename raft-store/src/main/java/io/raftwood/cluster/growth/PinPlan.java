@@ -1,0 +1,147 @@
+package io.raftwood.cluster.growth;
+
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.raft.SlotRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The pins that growth sets or moves before its next split. They follow from a survey alone, and
+ * once they are set the plan is empty, however the databases' sizes change.
+ */
+public final class PinPlan {
+  private final Survey survey;
+  private final Map<Integer, Integer> present;
+  private final Map<Integer, Integer> pins;
+
+  /** The plan for the goal in the map of {@code survey}. */
+  public PinPlan(Survey survey) {
+    this.survey = survey;
+    this.present = survey.map().sharding().rule().pins();
+    this.pins = new TreeMap<>(present);
+    survey.map().sharding().goal().ifPresent(this::plan);
+  }
+
+  /** The new slot of each database whose pin is set or moved. */
+  public Map<Integer, Integer> changes() {
+    Map<Integer, Integer> changes = new TreeMap<>(pins);
+    changes.entrySet().removeAll(present.entrySet());
+    return changes;
+  }
+
+  /** The survey as it will be with these pins. */
+  public Survey applied() {
+    Sharding sharding = survey.map().sharding();
+    return survey.on(
+        survey.map().with(sharding.withRule(sharding.rule().withPins(pins, Set.of()))));
+  }
+
+  /** A line for each change. */
+  public List<String> steps() {
+    return changes().keySet().stream().map(this::text).toList();
+  }
+
+  private String text(int database) {
+    String place = "database " + database + " to slot " + pins.get(database);
+    if (present.containsKey(database)) {
+      return "move the pin of " + place;
+    }
+    return allSeen()
+        .filter(seen -> seen.databases().equals(List.of(database)))
+        .map(SeenRequest::command)
+        .sorted()
+        .collect(Collectors.joining(", ", "pin " + place + ", for ", ""));
+  }
+
+  private void plan(GrowthGoal goal) {
+    Comparator<Integer> bySize = Comparator.comparingLong(survey::databaseBytes);
+    List<Integer> wanted =
+        endangered(goal)
+            .filter(SeenRequest::isPinnable)
+            .map(seen -> seen.databases().get(0))
+            .filter(database -> !present.containsKey(database))
+            .filter(database -> goal.forced() || isIndependent(database))
+            .distinct()
+            .sorted(bySize.reversed().thenComparing(Comparator.naturalOrder()))
+            .toList();
+    for (int database : wanted) {
+      survey.map().dataGroups().stream()
+          .filter(group -> survey.hasAllKeys(group, database))
+          .flatMap(group -> parts(goal, group).stream())
+          .min(byLoad())
+          .ifPresent(part -> pins.put(database, part.from()));
+    }
+    survey.map().dataGroups().forEach(group -> level(parts(goal, group)));
+  }
+
+  /**
+   * The first split scatters a database's keys, after which it cannot be pinned. So until then a
+   * request counts even if its keys happen to lie between two of the planned cuts.
+   */
+  private Stream<SeenRequest> endangered(GrowthGoal goal) {
+    List<GroupRecord> groups = survey.map().dataGroups();
+    return groups.size() == 1 && goal.targets().size() > 1
+        ? allSeen()
+        : groups.stream()
+            .flatMap(group -> goal.cutsOf(group).stream())
+            .flatMap(cut -> survey.brokenAt(cut).stream());
+  }
+
+  private Stream<SeenRequest> allSeen() {
+    return survey.guard().all(survey.map().sharding().rule()).stream();
+  }
+
+  /**
+   * Moves pins between the future parts of one group, until their numbers differ by one at most.
+   */
+  private void level(List<SlotRange> parts) {
+    List<Integer> movable = new ArrayList<>();
+    parts.forEach(part -> pinnedIn(part).filter(this::isIndependent).forEach(movable::add));
+    movable.sort(Comparator.comparingLong(survey::databaseBytes).reversed());
+    for (boolean moved = true; moved; ) {
+      moved = false;
+      for (int database : movable) {
+        SlotRange to = Collections.min(parts, byLoad());
+        long sharing =
+            parts.stream()
+                .filter(part -> part.contains(pins.get(database)))
+                .flatMap(this::pinnedIn)
+                .count();
+        if (sharing > pinnedIn(to).count() + 1) {
+          pins.put(database, to.from());
+          moved = true;
+        }
+      }
+    }
+  }
+
+  private boolean isIndependent(int database) {
+    return survey.guard().acrossDatabases(database).isEmpty();
+  }
+
+  /** The number of databases comes first: a busy queue is nearly empty. */
+  private Comparator<SlotRange> byLoad() {
+    return Comparator.<SlotRange>comparingLong(part -> pinnedIn(part).count())
+        .thenComparingLong(part -> pinnedIn(part).mapToLong(survey::databaseBytes).sum());
+  }
+
+  private Stream<Integer> pinnedIn(SlotRange part) {
+    return pins.keySet().stream().filter(database -> part.contains(pins.get(database)));
+  }
+
+  private static List<SlotRange> parts(GrowthGoal goal, GroupRecord group) {
+    return goal.targets().stream()
+        .map(GrowthGoal.Target::slots)
+        .filter(slots -> group.owns(slots.from()))
+        .toList();
+  }
+}
