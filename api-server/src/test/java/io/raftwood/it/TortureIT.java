@@ -35,7 +35,8 @@ class TortureIT {
           FaultKind.MEMBERSHIP,
           FaultKind.SPLIT_CHANGE,
           FaultKind.LARGE_VALUES,
-          FaultKind.PLAIN_SPLIT);
+          FaultKind.PLAIN_SPLIT,
+          FaultKind.PLAIN_PIN);
   private static final String NAME = "torture";
   private static final String NO_CUTS = "SKIPPED fault power-cut";
   private static final String SEED = TestSettings.text("torture-seed", "1");
@@ -294,6 +295,33 @@ class TortureIT {
         "--fault plain-split --duration 3 --nodes 1 --groups 1 --network loopback --workload ";
     assertThat(defective(testFault, (options + workload).split(" ")).text())
         .contains("FAILED " + workload + ": " + check);
+  }
+
+  @Test
+  @Tag("release")
+  void pinnedDatabasesStayWholeThroughDisturbedSplitsAndPins() throws Exception {
+    String[] options =
+        ("--workload pins --fault split,pin --duration 90 --rest 2 --seed " + SEED).split(" ");
+    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TestSettings.say(NAME, ending.text());
+
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text())
+        .contains(
+            "PASSED pin: finished",
+            "PASSED pins: a pinned database is whole",
+            "PASSED pins: a change hides no key");
+  }
+
+  /** Negative control: without it a green run says nothing about pins. One node shows it. */
+  @Test
+  @Tag("release")
+  void aPinThatLeavesKeysBehindIsNoticed() throws Exception {
+    String options =
+        "--workload pins --fault plain-pin --duration 30 --nodes 1 --groups 4 --network loopback";
+
+    assertThat(defective("pin-unchecked", options.split(" ")).text())
+        .contains("FAILED pins: a change hides no key");
   }
 
   /** Negative control: without it a green run says nothing about who can be elected. */

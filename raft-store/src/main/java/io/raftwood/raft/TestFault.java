@@ -55,6 +55,10 @@ public enum TestFault {
   TRIM_REPORTS,
   /** A split lingers at each step, so that faults can strike between any two. */
   SLOW_SPLITS,
+  /** The same for a change of the slot rule. */
+  SLOW_PINS,
+  /** A pin changes although stored keys would belong to another group. */
+  PIN_UNCHECKED,
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */

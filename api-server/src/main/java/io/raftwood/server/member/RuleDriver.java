@@ -16,6 +16,7 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.replica.ReplicaHost;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class RuleDriver {
   private static final Logger LOG = LoggerFactory.getLogger(RuleDriver.class);
   private static final Duration STEP_TIME = Duration.ofSeconds(5);
+  private static final long LINGER_MILLIS = 300;
 
   private final ClusterDirectory cluster;
   private final ReplicaHost replicas;
@@ -115,9 +118,20 @@ public final class RuleDriver {
 
   /** Pins often change right after a split, so their check is repeated until the trim has ended. */
   private CompletableFuture<?> report(RuleChange change, String obstacle) {
-    return change.pins().isPresent() && obstacle.endsWith(RuleCheck.TRIMMING)
-        ? CompletableFuture.completedFuture(null)
-        : tell(new ClusterCommand.RuleChecked(change.version(), obstacle));
+    if (change.pins().isPresent() && obstacle.endsWith(RuleCheck.TRIMMING)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    String passed = change.isFenced() ? "verified" : "checked";
+    return logged(obstacle.isEmpty() ? passed : "refused")
+        .thenCompose(now -> tell(new ClusterCommand.RuleChecked(change.version(), obstacle)));
+  }
+
+  /** Logs a step; completes when the next one may follow. */
+  private static CompletableFuture<?> logged(String step) {
+    LOG.info("change of the slot rule: {}", step);
+    return TestFault.SLOW_PINS.active()
+        ? new CompletableFuture<>().completeOnTimeout(step, LINGER_MILLIS, TimeUnit.MILLISECONDS)
+        : CompletableFuture.completedFuture(step);
   }
 
   private void adopt(RaftGroup replica, GroupRecord group, Sharding sharding) {
@@ -127,7 +141,9 @@ public final class RuleDriver {
             group.slots(), sharding.rule(), change.slotEpoch(), sharding.nextRule());
     once(
         group.name() + " " + change.slotEpoch(),
-        () -> replica.propose(adopt.toCommand(), Deadline.after(STEP_TIME)));
+        () ->
+            logged(change.isFenced() ? "fencing" : "adopting")
+                .thenCompose(now -> replica.propose(adopt.toCommand(), Deadline.after(STEP_TIME))));
   }
 
   /**
@@ -135,7 +151,7 @@ public final class RuleDriver {
    * group replies only at the map's slot epoch, and so only once it has the fence.
    */
   private CompletableFuture<String> check(ClusterMap map, int position, Bytes from) {
-    if (position == map.dataGroups().size()) {
+    if (position == map.dataGroups().size() || TestFault.PIN_UNCHECKED.active()) {
       return CompletableFuture.completedFuture("");
     }
     if (!cluster.map().orElseThrow().sharding().ruleChange().equals(map.sharding().ruleChange())) {

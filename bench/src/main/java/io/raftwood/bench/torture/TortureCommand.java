@@ -81,7 +81,7 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
-              + " txn; level; redis; objects; scripts; queues; pubsub; groups; tracking;"
+              + " txn; level; redis; objects; scripts; queues; pubsub; groups; tracking; pins;"
               + " watch; append; large;"
               + " census, backup (default with splits);"
               + " writes (default with --power-cuts); or 'all' but level and large")

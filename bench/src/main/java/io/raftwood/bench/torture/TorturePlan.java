@@ -101,6 +101,9 @@ record TorturePlan(
     if (faults.stream().anyMatch(FaultKind::splits)) {
       names.add("slow-splits");
     }
+    if (faults.contains(FaultKind.PIN)) {
+      names.add("slow-pins");
+    }
     return names.isEmpty()
         ? List.of()
         : List.of("-Draftwood.test-faults=" + String.join(",", names));

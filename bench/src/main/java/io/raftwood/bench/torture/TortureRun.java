@@ -23,6 +23,7 @@ import io.raftwood.bench.torture.timeline.Timeline;
 import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.workload.BackupWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
+import io.raftwood.bench.torture.workload.PinsWorkload;
 import io.raftwood.bench.torture.workload.Workload;
 import io.raftwood.bench.torture.workload.Workloads;
 import java.io.IOException;
@@ -151,13 +152,7 @@ final class TortureRun {
   private void torture(TortureCluster cluster, Links links, List<FaultKind> kinds)
       throws IOException, InterruptedException {
     List<Workload> workloads =
-        plan.workloads().stream()
-            .map(
-                name ->
-                    name.equals(Workloads.BACKUP)
-                        ? new BackupWorkload(cluster::backup)
-                        : Workloads.named(name, settings.servers(), plan.cacheForgets()))
-            .toList();
+        plan.workloads().stream().map(name -> workload(name, cluster)).toList();
     Endpoints endpoints =
         new Endpoints(
             cluster.addresses(), cluster.redisAddresses(), settings.timeout(), timeline, seed);
@@ -182,6 +177,14 @@ final class TortureRun {
         workload.keep(directory);
       }
     }
+  }
+
+  private Workload workload(String name, TortureCluster cluster) {
+    return switch (name) {
+      case Workloads.BACKUP -> new BackupWorkload(cluster::backup);
+      case Workloads.PINS -> new PinsWorkload(cluster.placements().pins());
+      default -> Workloads.named(name, settings.servers(), plan.cacheForgets());
+    };
   }
 
   private void strike(TortureCluster cluster, Links links, List<FaultKind> kinds)
@@ -233,6 +236,7 @@ final class TortureRun {
       TortureCluster cluster, List<Workload> workloads, Endpoints endpoints, boolean whole) {
     progress.accept("last looks");
     results.addAll(cluster.splits().results());
+    cluster.placements().pins().result().ifPresent(results::add);
     List<String> surprises = cluster.processes().surprises();
     results.add(
         surprises.isEmpty()

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** One node's admin and service endpoints; a connection for each call. */
 final class AdminEndpoints {
@@ -96,6 +97,16 @@ final class AdminEndpoints {
   /** Begins a split; throws if it is rejected or fails. */
   void split(String group, int cut) throws IOException {
     ask("POST", "/admin/split?group=" + group + "&slot=" + cut + "&force=true", TIMEOUT);
+  }
+
+  /** Begins to pin a database, or without a slot to unpin it; throws if that is rejected. */
+  void pin(int database, OptionalInt slot) throws IOException {
+    String change = slot.isPresent() ? "pin?slot=" + slot.getAsInt() + "&" : "unpin?";
+    ask("POST", "/admin/databases/" + change + "force=true&database=" + database, TIMEOUT);
+  }
+
+  JSONObject databases() throws IOException {
+    return JSON.parseObject(ask("GET", "/admin/databases", TIMEOUT));
   }
 
   /** Whether no group is splitting, trimming or moving. */

@@ -14,6 +14,7 @@ import java.util.function.IntPredicate;
 public final class Placements {
   private final List<AdminEndpoints> admin;
   private final IntPredicate responding;
+  private final Pins pins;
   private final Map<String, List<String>> first = new LinkedHashMap<>();
   private List<ObservedPlacement> dataGroups = List.of();
 
@@ -25,6 +26,11 @@ public final class Placements {
   Placements(List<AdminEndpoints> admin, IntPredicate responding) {
     this.admin = List.copyOf(admin);
     this.responding = responding;
+    this.pins = new Pins(admin);
+  }
+
+  public Pins pins() {
+    return pins;
   }
 
   /**

@@ -49,6 +49,7 @@ final class FaultActions {
       case SNAPSHOT_STORM -> ProcessFaults.takeSnapshots(strike);
       case LARGE_VALUES -> LargeValueFaults.putSome(strike);
       case PLAIN_SPLIT -> SplitFaults.plain(strike);
+      case PLAIN_PIN -> PinFaults.plain(strike);
       case MEMBERSHIP -> MembershipFaults.changeVoters(strike);
       default -> throw new IllegalArgumentException(kind + " is not done by requests");
     };
@@ -57,6 +58,7 @@ final class FaultActions {
   private static String sequence(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case SPLIT -> SplitFaults.disturbed(strike);
+      case PIN -> PinFaults.disturbed(strike);
       case FAILOVER -> LeaderDeath.measure(strike);
       case RESTART_UNAPPLIED -> UnappliedLog.restart(strike);
       case PROMOTE_RESTARTED -> VoterChangeFaults.promoteRestarted(strike);

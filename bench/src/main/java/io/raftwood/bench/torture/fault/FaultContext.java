@@ -1,7 +1,6 @@
 package io.raftwood.bench.torture.fault;
 
 import io.raftwood.bench.torture.check.FailoverCheck;
-import io.raftwood.bench.torture.cluster.ObservedPlacement;
 import io.raftwood.bench.torture.cluster.ObservedReplica;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.network.Links;
@@ -38,6 +37,10 @@ record FaultContext(
     }
   }
 
+  <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
   int anyNode() {
     return random.nextInt(cluster.size());
   }
@@ -53,8 +56,7 @@ record FaultContext(
   }
 
   String anyGroup() {
-    List<ObservedPlacement> groups = cluster.placements().dataGroups();
-    return groups.get(random.nextInt(groups.size())).group();
+    return any(cluster.placements().dataGroups()).group();
   }
 
   /** The data group with the longest log: clients notice most of what happens there. */

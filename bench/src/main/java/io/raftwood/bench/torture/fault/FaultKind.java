@@ -89,7 +89,11 @@ public enum FaultKind {
   /** A data group splits, and between two steps nodes are killed, paused, cut off or wiped. */
   SPLIT(Means.SEQUENCE),
   /** A data group splits, whatever else happens meanwhile. */
-  PLAIN_SPLIT(Means.REQUESTS);
+  PLAIN_SPLIT(Means.REQUESTS),
+  /** A pin changes, and between two steps nodes are killed, paused, cut off or wiped. */
+  PIN(Means.SEQUENCE),
+  /** A pin changes again and again, whatever else happens meanwhile. */
+  PLAIN_PIN(Means.REQUESTS);
 
   private static final int VOTERS = 3;
 
@@ -134,7 +138,7 @@ public enum FaultKind {
   /** How many nodes there must be: groups have three voters, and some faults need a spare node. */
   public int nodes() {
     return switch (this) {
-      case PLAIN_SPLIT -> 1;
+      case PLAIN_SPLIT, PLAIN_PIN -> 1;
       case SPLIT_CHANGE -> VOTERS + 1;
       default -> VOTERS;
     };

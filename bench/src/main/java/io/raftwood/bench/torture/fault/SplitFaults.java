@@ -1,22 +1,13 @@
 package io.raftwood.bench.torture.fault;
 
-import io.raftwood.bench.torture.cluster.NodeLog;
 import io.raftwood.bench.torture.cluster.ObservedPlacement;
-import io.raftwood.bench.torture.cluster.ObservedReplica;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Splits a data group, and disturbs a node as soon as a chosen step of the split is logged. */
 final class SplitFaults {
@@ -32,8 +23,6 @@ final class SplitFaults {
           "elected",
           "done");
   private static final Pattern STEP = Pattern.compile("split of \\S+ into \\S+: (\\w+)");
-  private static final Pattern COPY =
-      Pattern.compile("(data-\\d+)\\S*: copies the snapshot at index \\d+");
 
   /** Bounds the number of groups in a long run: each costs threads and memory. */
   private static final int SLOTS_MIN = 128;
@@ -44,20 +33,10 @@ final class SplitFaults {
 
   private final FaultContext strike;
   private final TortureCluster cluster;
-  private final List<NodeLog> logs;
-
-  private enum Disturbance {
-    KILL,
-    KILL_ALL,
-    PAUSE,
-    WIPE,
-    ISOLATE
-  }
 
   private SplitFaults(FaultContext strike) {
     this.strike = strike;
     this.cluster = strike.cluster();
-    this.logs = IntStream.range(0, cluster.size()).mapToObj(cluster::logFromNow).toList();
   }
 
   /** Only splits. Another fault may keep the split from finishing until that is healed. */
@@ -93,25 +72,17 @@ final class SplitFaults {
   }
 
   private String disturbAtAnyStep() throws IOException {
-    String step = any(STEPS);
-    Disturbance disturbance =
-        any(
-            Stream.of(Disturbance.values())
-                .filter(one -> one != Disturbance.ISOLATE || strike.links().canBeCut())
-                .toList());
-    // Mostly the node that took the step, as it is about to take the next one.
-    int offset = strike.random().nextInt(3) < 2 ? 0 : strike.random().nextInt(1, cluster.size());
+    StepDisturbance disturbance = new StepDisturbance(strike, STEP, STEPS);
     int groups = cluster.groups();
     String split = begin();
     // The last step is not logged if its response is lost.
     if (!Waits.untilAtOnce(
-        TortureCluster.READY_LIMIT, () -> nodeAt(step).isPresent() || cluster.groups() > groups)) {
-      return split + ", which did not reach '" + step + "'";
+        TortureCluster.READY_LIMIT, () -> disturbance.isDue() || cluster.groups() > groups)) {
+      return split + ", which did not reach '" + disturbance.step() + "'";
     }
-    String done = disturb(disturbance, (nodeAt(step).orElse(0) + offset) % cluster.size());
-    strike.links().heal();
+    String met = disturbance.inject();
     Waits.until(TortureCluster.READY_LIMIT, cluster.splits()::finished);
-    return split + ", which after '" + step + "' met " + done;
+    return split + met;
   }
 
   private String begin() throws FaultNotDoneException {
@@ -122,7 +93,7 @@ final class SplitFaults {
     if (wide.isEmpty()) {
       throw new FaultNotDoneException("no group has " + SLOTS_MIN + " slots");
     }
-    ObservedPlacement parent = any(wide);
+    ObservedPlacement parent = strike.any(wide);
     int third = (parent.endSlot() - parent.firstSlot()) / 3;
     int cut = parent.firstSlot() + third + strike.random().nextInt(third);
     AtomicReference<String> refusal = new AtomicReference<>();
@@ -143,69 +114,5 @@ final class SplitFaults {
     }
     cluster.splits().accepted(cut);
     return parent.group() + " at slot " + cut;
-  }
-
-  private OptionalInt nodeAt(String step) {
-    return IntStream.range(0, logs.size())
-        .filter(node -> logs.get(node).find(STEP).stream().anyMatch(at -> at.group(1).equals(step)))
-        .findFirst();
-  }
-
-  private String disturb(Disturbance disturbance, int node) throws IOException {
-    return switch (disturbance) {
-      case KILL -> "kill-one of " + ProcessFaults.kill(strike, List.of(node));
-      case KILL_ALL -> "kill-all of " + ProcessFaults.kill(strike, strike.allShuffled());
-      case PAUSE -> "pause-one of " + pause(node);
-      case ISOLATE -> "isolate-one of " + NetworkFaults.isolate(strike, node);
-      case WIPE -> "the loss of " + cluster.name(node) + ": " + wipe(node);
-    };
-  }
-
-  private String pause(int node) throws IOException {
-    cluster.processes().pause(node);
-    strike.last();
-    cluster.processes().resume(node);
-    return cluster.name(node);
-  }
-
-  private String wipe(int node) throws IOException {
-    cluster.processes().kill(node);
-    NodeLog log = cluster.logFromNow(node);
-    Waits.until(TortureCluster.READY_LIMIT, () -> othersLead(node));
-    Map<String, Long> before = terms(node);
-    String outcome = DamageFaults.replace(cluster, node);
-    List<MatchResult> copies = log.find(COPY);
-    terms(node)
-        .forEach(
-            (group, term) -> {
-              long snapshots =
-                  copies.stream()
-                      .filter(copy -> copy.group(1).equals(group))
-                      .map(MatchResult::group)
-                      .distinct()
-                      .count();
-              long elections = term - before.getOrDefault(group, 0L);
-              cluster.splits().copied(group + " on " + cluster.name(node), snapshots, elections);
-            });
-    return outcome;
-  }
-
-  private boolean othersLead(int dead) {
-    return cluster.placements().dataGroups().stream()
-        .allMatch(group -> LeaderDeath.anotherLeads(cluster, group.group(), dead));
-  }
-
-  /** The terms of the data groups, as another node than {@code victim} knows them. */
-  private Map<String, Long> terms(int victim) {
-    List<ObservedReplica> replicas = new ArrayList<>();
-    Waits.until(
-        ACCEPTED_LIMIT, () -> replicas.addAll(cluster.replicas((victim + 1) % cluster.size())));
-    return replicas.stream()
-        .filter(replica -> replica.group().startsWith("data-"))
-        .collect(Collectors.toMap(ObservedReplica::group, ObservedReplica::term, Math::max));
-  }
-
-  private <T> T any(List<T> choices) {
-    return choices.get(strike.random().nextInt(choices.size()));
   }
 }

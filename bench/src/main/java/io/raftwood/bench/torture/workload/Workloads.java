@@ -50,6 +50,9 @@ public final class Workloads {
   /** Clients with client-side caches; needs feature level 7. */
   public static final String TRACKING = "tracking";
 
+  /** Pinned databases; needs feature level 7. */
+  public static final String PINS = "pins";
+
   /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
@@ -68,7 +71,7 @@ public final class Workloads {
 
   /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
-      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING);
+      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS);
 
   /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
@@ -91,7 +94,8 @@ public final class Workloads {
   private Workloads() {}
 
   /**
-   * A new workload, other than {@link BackupWorkload}, which needs more than requests.
+   * A new workload, other than {@link BackupWorkload} and {@link PinsWorkload}, which need more
+   * than requests.
    *
    * @param settings of the servers, by dotted names
    * @param cacheForgets why the cache may forget everything; empty = it may not
