@@ -9,6 +9,7 @@ import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RetryKeys;
@@ -25,6 +26,7 @@ import io.raftwood.redis.tracking.TrackingTable;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.export.ClusterRdb;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.member.NodeSubscriptions;
@@ -104,6 +106,13 @@ final class NodeRedis {
             node.registry);
     node.membership.alsoTick(
         () -> endpoint.context().metrics().statistics().sample(System.nanoTime()));
+    endpoint.serveSync(
+        new ClusterRdb(
+            node.runtime.transport(),
+            node.cluster::map,
+            config.node().name(),
+            name -> node.board.report(name, StatusBoard.FRESH).isPresent(),
+            config.node().dataDir()));
     http.serveRedis(new RedisGateway(endpoint));
   }
 

@@ -12,6 +12,7 @@ import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.placement.GuardClient;
+import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
@@ -23,6 +24,7 @@ import io.raftwood.server.cache.CacheGroupClient;
 import io.raftwood.server.cache.CacheLag;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.export.ViewService;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
@@ -102,9 +104,10 @@ public final class ServerNode implements AutoCloseable {
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
     NodeAdmin admin = assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));
-    http =
-        new HttpEndpoint(
-            ConfigTranslation.http(config, identity), stores(router, alarms), admin, node.registry);
+    Stores stores = stores(router, alarms);
+    node.runtime.serve(
+        PeerMessageKind.BACKUP_VIEWS, new ViewService(stores.backups(), node.longQueries));
+    http = new HttpEndpoint(ConfigTranslation.http(config, identity), stores, admin, node.registry);
     failover =
         new NodeFailover(
             config, node, () -> HealthCheck.passWithoutCache(admin.readiness()), endings);

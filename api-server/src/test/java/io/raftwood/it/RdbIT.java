@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** RDB files between real servers and one node with two groups. */
+/** RDB files and payloads between real servers and one node with two groups. */
 class RdbIT {
   private static final String REDIS_7 = "redis-server";
   private static final String REDIS_8 = "redis8-server";
@@ -96,6 +96,11 @@ class RdbIT {
             Map.of(REDIS_7, "for Redis 7.0", REDIS_8, "for Redis 7.4", VALKEY, "for Valkey 9")
                 .get(name));
     assertThat(said).contains("warning: a stream has a string of 16378");
+    if (!name.equals(VALKEY)) {
+      Path fetched = directory.resolve("fetched.rdb");
+      output("redis-cli", "-p", raftwood, "--rdb", fetched);
+      assertThat(fetched).hasSameBinaryContentAs(dump);
+    }
     Path checker = directory.resolve(name.equals(VALKEY) ? "valkey-check-rdb" : "redis-check-rdb");
     assertThat(output(Files.createSymbolicLink(checker, program(name).orElseThrow()), dump))
         .contains("Checksum OK", "looks OK");
@@ -103,6 +108,35 @@ class RdbIT {
     start(name);
     assertThat(content(redis, name)).isEqualTo(original);
     assertThat(directory).isDirectoryNotContaining("regex:.*/(state.*|.*spool|.*partial)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY})
+  void keysMigrateInAndTheirDumpsGoBack(String name) throws IOException {
+    start(name);
+    fill(name);
+    if (!name.equals(REDIS_7)) {
+      // DUMP encodes this stream for Redis 7.0.
+      send(redis, "DEL edge");
+    }
+    List<Object> original = content(redis, name);
+    List<String> keys =
+        send(redis, "KEYS *").get(0).lines().filter(line -> line.matches("\\w.*")).toList();
+    send(
+        redis, "MIGRATE 127.0.0.1 " + raftwood + " '' 0 60000 COPY KEYS " + String.join(" ", keys));
+    try (RespClient from = new RespClient(raftwood);
+        RespClient to = new RespClient(redis)) {
+      for (String key : keys) {
+        String reply = from.ask("DUMP", key);
+        String payload = reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
+        String expiry = to.ask("PEXPIRETIME", key).strip().substring(1).replace("-1", "0");
+        boolean foreign = name.equals(VALKEY) && List.of("small", "large").contains(key);
+        assertThat(to.ask("RESTORE", key, expiry, payload, "ABSTTL", "REPLACE"))
+            .as(key)
+            .startsWith(foreign ? "-ERR" : "+OK");
+      }
+    }
+    assertThat(content(redis, name)).isEqualTo(original);
   }
 
   @Test

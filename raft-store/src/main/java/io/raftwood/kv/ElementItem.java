@@ -124,7 +124,8 @@ public record ElementItem(
     return item;
   }
 
-  private boolean isInBounds() {
+  /** Whether it keeps {@link KvLimits}, and has the form that its type needs. */
+  public boolean isInBounds() {
     boolean named = !object.isEmpty() && object.length() <= KvLimits.KEY_BYTES_MAX;
     boolean numbered = created >= 0 && modRevision >= 0 && expiryMillis >= 0;
     boolean timed = fieldExpiryMillis == 0 || fieldExpiryMillis > 0 && type == ObjectType.HASH;

@@ -44,6 +44,8 @@ public enum PeerMessageKind {
   WALL_CLOCK(18),
   /** How far the time of a group that the receiver leads lags, or a step over that lag. */
   GROUP_TIME(19),
+  /** A step in reading the receiver's replicas for {@code SYNC}. */
+  BACKUP_VIEWS(37),
   /** The sender's ports for Redis clients, its state, and the master that its Sentinel names. */
   SENTINEL_HELLO(34);
 

@@ -25,6 +25,8 @@ public enum CommandFlag {
   BLOCKING,
   /** Scripts cannot call the command. */
   NO_SCRIPT,
+  /** The third argument is a payload of {@code DUMP}, which the receiving node decodes. */
+  DUMP_PAYLOAD,
   /**
    * The command runs a script. As a write it is the one step of a large transaction, and while
    * disks are full it is tried in {@link Invocation.Mode#REMOVE_ONLY}.

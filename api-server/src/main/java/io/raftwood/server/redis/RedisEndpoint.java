@@ -26,6 +26,7 @@ import io.raftwood.server.redis.command.SentinelCommands;
 import io.raftwood.server.redis.command.ServerCommands;
 import io.raftwood.server.redis.command.Subcommands;
 import io.raftwood.server.redis.command.SubscribeCommands;
+import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.command.TrackingCommands;
 import io.raftwood.server.redis.command.TrackingMetrics;
 import io.raftwood.server.redis.command.TransactionCommands;
@@ -44,6 +45,7 @@ import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.store.NodeScriptStore;
 import io.raftwood.server.redis.store.NodeScripts;
 import io.raftwood.server.redis.store.OffloadingStore;
+import io.raftwood.server.redis.store.RestoringStore;
 import io.raftwood.server.redis.store.ScriptGuard;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -81,6 +83,7 @@ public final class RedisEndpoint {
   private final PubSub pubSub;
   private final Invalidator invalidator;
   private final ClientRegistry clients;
+  private final SyncCommands sync;
   private final NodeScripts scripts = new NodeScripts();
 
   private final Map<Kind, ClientPorts.Port> ports = new EnumMap<>(Kind.class);
@@ -136,9 +139,11 @@ public final class RedisEndpoint {
             node.expiredKeys(),
             node.level());
     RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expiredKeys());
+    this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
+    RedisStore restoring = new RestoringStore(store, shared.longReads(), memory);
     RedisStore patient =
         new OffloadingStore(
-            new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
+            new ScriptGuard(new NodeScriptStore(restoring, scripts), System::nanoTime, registry),
             shared.longReads());
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(() -> pubSub.isStalled(timeout));
@@ -173,6 +178,7 @@ public final class RedisEndpoint {
         new LocalCommand(
             LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
     own.addAll(metrics.slow().commands());
+    own.addAll(sync.all());
     Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
     own.add(SentinelCommands.command(view.ready()));
     own.addAll(new SubscribeCommands(view, pubSub, shared.settings().timeouts().request()).all());
@@ -201,6 +207,11 @@ public final class RedisEndpoint {
   /** A script ends at its limits, at the same step on every replica, and in no other way. */
   private static Reply killScript(Session session, List<Bytes> arguments) {
     throw LocalCommand.refused("NOTBUSY", "No scripts in execution right now.");
+  }
+
+  /** Sets where {@code SYNC} gets its file. */
+  public void serveSync(SyncCommands.Source files) {
+    sync.serve(files);
   }
 
   public RedisContext context() {

@@ -9,6 +9,7 @@ import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.SentinelPort;
@@ -83,6 +84,10 @@ public final class TestRedis implements AutoCloseable {
             registry);
     http.serveRedis(new RedisGateway(endpoint));
     endpoint.start(new SentinelPort(election, "mymaster"));
+  }
+
+  void serveSync(SyncCommands.Source files) {
+    endpoint.serveSync(files);
   }
 
   RedisContext context() {

@@ -13,6 +13,7 @@ import io.raftwood.kv.StreamPart.Kind;
 import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.StreamPart.Place;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -20,8 +21,25 @@ import java.util.function.Predicate;
  * each group with its consumers and pending entries. Whatever parts are put, and in whatever order,
  * the stream is a valid one. Pure functions.
  */
-final class StreamArchive {
+public final class StreamArchive {
   private StreamArchive() {}
+
+  /** Gives all parts of {@code stream} to {@code action}, in that order. */
+  public static void forEach(FoundObject stream, Consumer<StreamPart> action) {
+    walk(
+        FoundStream.of(stream),
+        Optional.empty(),
+        part -> {
+          action.accept(part);
+          return true;
+        });
+  }
+
+  /** Adds a part; false if the stream has it already, or lacks its group. Counters are merged. */
+  public static boolean add(StoredStream stream, ElementItem item) {
+    return put(stream, RestoreRule.IMPORT, item) == Landing.WRITTEN
+        || Place.decode(item.element()).kind() == Kind.COUNTERS;
+  }
 
   /** Adds the parts after {@code last}; returns the last one added if the page ends first. */
   static Optional<Bytes> take(

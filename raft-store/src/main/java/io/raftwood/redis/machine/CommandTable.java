@@ -18,6 +18,7 @@ import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.geo.GeoCommands;
 import io.raftwood.redis.machine.hash.FieldExpiryCommands;
 import io.raftwood.redis.machine.key.DatabaseCommands;
+import io.raftwood.redis.machine.key.DumpCommands;
 import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
 import io.raftwood.redis.machine.key.MemoryCommands;
@@ -74,6 +75,7 @@ public final class CommandTable {
               GeoCommands.ALL,
               BlockingCommands.ALL,
               SortCommand.ALL,
+              DumpCommands.ALL,
               LcsCommand.ALL,
               DatabaseCommands.ALL,
               PubSubCommands.ALL,

@@ -11,6 +11,7 @@ import io.raftwood.server.redis.session.ClientTracking;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.PartialReply;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.util.List;
@@ -243,6 +244,15 @@ public final class RequestQueue {
     // Some commands, such as ECHO, repeat their arguments in the reply.
     OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
     CompletableFuture<Reply> reply = command.run(session, call.request().arguments());
-    result.await(reply, () -> sender.sendLocal(List.of(call), reply));
+    result.await(reply, () -> replyOwn(call, reply));
+  }
+
+  private void replyOwn(ParsedRequest call, CompletableFuture<Reply> reply) {
+    if (!reply.isCompletedExceptionally() && reply.join() instanceof PartialReply part) {
+      part.writeTo(out);
+      waiting.putBack(call.with(part.rest()));
+    } else {
+      sender.sendLocal(List.of(call), reply);
+    }
   }
 }

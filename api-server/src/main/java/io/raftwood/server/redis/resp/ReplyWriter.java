@@ -96,6 +96,11 @@ public final class ReplyWriter {
     line('-', new RedisReply.Error(code, message).line().replaceAll("[\\r\\n]", " "));
   }
 
+  /** Writes bytes that have their own framing. */
+  public void raw(Bytes framed) {
+    bytes.put(framed);
+  }
+
   public void number(long number) {
     header(':', number);
   }

@@ -1,0 +1,99 @@
+package io.raftwood.server.export;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.rdb.RdbVersion;
+import io.raftwood.redis.rdb.RdbWriter;
+import io.raftwood.server.redis.command.SyncCommands;
+import io.raftwood.server.redis.command.SyncReply;
+import io.raftwood.tree.TreeMachine;
+import io.raftwood.tree.structure.TreeItem;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the reply to {@code SYNC}. That begins with the file's length and version, so the views
+ * are read twice, which needs no disk space for the file.
+ *
+ * @param self this node's name
+ * @param isUp whether a node is heard from
+ */
+public record ClusterRdb(
+    PeerTransport transport,
+    Supplier<Optional<ClusterMap>> map,
+    String self,
+    Predicate<String> isUp,
+    Path spoolDirectory)
+    implements SyncCommands.Source {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterRdb.class);
+
+  @Override
+  public void writeTo(SyncReply reply) {
+    ClusterMap known =
+        map.get()
+            .orElseThrow(
+                () -> new GroupUnavailableException("this node does not know the cluster map yet"));
+    List<String> nodes =
+        known.dataGroups().stream()
+            .flatMap(group -> group.voters().stream())
+            .distinct()
+            .filter(isUp.or(self::equals))
+            .sorted(Comparator.comparing(node -> !node.equals(self)))
+            .toList();
+    try (ClusterViews views = new ClusterViews(transport, known, nodes)) {
+      List<ClusterViews.Open> groups = views.open();
+      RdbVersion version = RdbVersion.COMMON;
+      OptionalLong length = measure(views, groups, version, reply);
+      if (length.isEmpty()) {
+        version = RdbVersion.REDIS;
+        length = measure(views, groups, version, reply);
+      }
+      OutputStream out = reply.beginFile(length.orElseThrow(), views::keepOpen);
+      try (RdbWriter writer = new RdbWriter(out, version, spoolDirectory)) {
+        String leftOut = write(views, groups, writer, () -> {});
+        LOG.info("SYNC: {} keys for {}; left out: {}", writer.keys(), version.servers(), leftOut);
+        writer.warning().ifPresent(text -> LOG.warn("SYNC: {}", text));
+      }
+    }
+  }
+
+  /** The file's length; empty if it needs a newer {@code version}. */
+  private OptionalLong measure(
+      ClusterViews views, List<ClusterViews.Open> groups, RdbVersion version, SyncReply reply) {
+    try (RdbWriter trial =
+        new RdbWriter(OutputStream.nullOutputStream(), version, spoolDirectory)) {
+      write(views, groups, trial, reply::keepAlive);
+      return trial.needsNewerVersion() ? OptionalLong.empty() : OptionalLong.of(trial.bytes());
+    }
+  }
+
+  private static String write(
+      ClusterViews views, List<ClusterViews.Open> groups, RdbWriter writer, Runnable afterPage) {
+    boolean trees = false;
+    for (ClusterViews.Open group : groups) {
+      Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+      while (cursor.isPresent() && !writer.needsNewerVersion()) {
+        ArchivePage page = views.page(group, KvCommand.FAMILY, cursor.get());
+        page.items().forEach(item -> writer.add(item, group.view().clockMillis()));
+        cursor = page.next();
+        afterPage.run();
+      }
+      trees |=
+          views.page(group, TreeMachine.FAMILY, Bytes.EMPTY).items().stream()
+              .anyMatch(TreeItem::isTree);
+    }
+    return writer.finish(trees);
+  }
+}
