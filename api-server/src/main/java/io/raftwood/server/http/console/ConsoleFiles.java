@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * {@code console}, the files of its page, and {@code openapi.json}. They hold no data: the page
@@ -18,6 +19,8 @@ import java.util.List;
 public final class ConsoleFiles {
   private static final String PAGE = "index.html";
   private static final String DESCRIPTION = "openapi.json";
+
+  private static final Pattern JSDOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
 
   /** The files that the page loads. */
   private static final List<String> PARTS =
@@ -58,9 +61,16 @@ public final class ConsoleFiles {
   }
 
   private static Route file(String path, String name) {
-    Reply reply = Reply.body(Outcome.OK, read(name), type(name));
+    Bytes content = name.endsWith(".js") ? withoutJsDoc(read(name)) : read(name);
+    Reply reply = Reply.body(Outcome.OK, content, type(name));
     return new Route(
         "/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", call -> call.respond(reply));
+  }
+
+  /** Browsers need no type annotations. The lines keep their numbers, for error messages. */
+  private static Bytes withoutJsDoc(Bytes script) {
+    return Bytes.utf8(
+        JSDOC.matcher(script.toUtf8()).replaceAll(comment -> comment.group().replaceAll(".+", "")));
   }
 
   private static Bytes read(String name) {
