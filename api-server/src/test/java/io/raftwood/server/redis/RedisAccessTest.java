@@ -84,7 +84,12 @@ class RedisAccessTest {
       assertThat(client.ask("GET", "k")).isEqualTo("_\r\n");
       assertThat(client.ask("SET", "k", "1"))
           .isEqualTo("-NOPERM this user has no permissions to run the 'set' command\r\n");
-      assertThat(client.ask("CLIENT", "LIST")).startsWith("-NOPERM ");
+      assertThat(client.ask("CLIENT", "KILL", "ID", "1")).startsWith("-NOPERM ");
+      try (RespClient other = server.connect()) {
+        other.ask("AUTH", "pd");
+        assertThat(client.ask("CLIENT", "LIST")).containsOnlyOnce(" user=").contains("user=anna");
+        assertThat(other.ask("CLIENT", "LIST")).contains("user=anna");
+      }
       assertThat(client.ask("AUTH", "pd")).isEqualTo("+OK\r\n");
       assertThat(client.ask("SET", "k", "1")).isEqualTo("+OK\r\n");
       assertThat(client.ask("CLIENT", "LIST")).contains("user=default");

@@ -1,11 +1,13 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
@@ -39,7 +41,7 @@ public final class ClientCommands {
     Stream<LocalCommand> more =
         Stream.of(
             LocalCommand.of("client|info", 2, ClientCommands::info),
-            LocalCommand.admin("client|list", -2, commands::list),
+            LocalCommand.of("client|list", -2, commands::list),
             LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
             LocalCommand.of("client|reply", 3, ClientCommands::reply),
             LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
@@ -111,9 +113,15 @@ public final class ClientCommands {
     return out -> out.text(session.info().line() + "\n");
   }
 
+  /** Without the role admin, only the user's own connections: an RQ worker looks for itself. */
   private Reply list(Session session, List<Bytes> arguments) {
+    boolean all = session.user().may(Role.ADMIN);
+    if (!all && (session.user().isUndecided() || session.user().isReadOnly())) {
+      throw Refusals.forbidden(session.user(), "client|list");
+    }
     String lines =
         sessions.get().stream()
+            .filter(each -> all || each.userName().equals(session.userName()))
             .filter(listed(arguments.subList(2, arguments.size())))
             .sorted(Comparator.comparingLong(Session::id))
             .map(each -> each.info().line() + "\n")
