@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -78,7 +79,7 @@ public final class PinPlan {
           .filter(group -> survey.hasAllKeys(group, database))
           .flatMap(group -> parts(goal, group).stream())
           .min(byLoad())
-          .ifPresent(part -> pins.put(database, part.from()));
+          .ifPresent(part -> pins.put(database, freeSlot(part)));
     }
     survey.map().dataGroups().forEach(group -> level(parts(goal, group)));
   }
@@ -105,7 +106,7 @@ public final class PinPlan {
    */
   private void level(List<SlotRange> parts) {
     List<Integer> movable = new ArrayList<>();
-    parts.forEach(part -> pinnedIn(part).filter(this::isIndependent).forEach(movable::add));
+    parts.forEach(part -> pinnedIn(part).filter(this::isMovable).forEach(movable::add));
     movable.sort(Comparator.comparingLong(survey::databaseBytes).reversed());
     for (boolean moved = true; moved; ) {
       moved = false;
@@ -117,11 +118,23 @@ public final class PinPlan {
                 .flatMap(this::pinnedIn)
                 .count();
         if (sharing > pinnedIn(to).count() + 1) {
-          pins.put(database, to.from());
+          pins.put(database, freeSlot(to));
           moved = true;
         }
       }
     }
+  }
+
+  /** An operator gives databases one slot to keep them together. */
+  private boolean isMovable(int database) {
+    return isIndependent(database) && Collections.frequency(pins.values(), pins.get(database)) == 1;
+  }
+
+  private int freeSlot(SlotRange part) {
+    return IntStream.range(part.from(), part.to())
+        .filter(slot -> !pins.containsValue(slot))
+        .findFirst()
+        .orElse(part.from());
   }
 
   private boolean isIndependent(int database) {

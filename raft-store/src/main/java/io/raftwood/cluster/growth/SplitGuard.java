@@ -52,6 +52,10 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
           if (pinned.getCount() == 0) {
             return seen.across(cut);
           }
+          if (seen.kind().databases() == CutCounts.Kind.ALL_DATABASES) {
+            // These may be requests of any two databases, in any group.
+            return seen.across(CutCounts.ANY_CUT);
+          }
           // Beside a pinned database, the keys of another one may be anywhere in its group.
           boolean separates =
               pinned.getCount() < databases.size()

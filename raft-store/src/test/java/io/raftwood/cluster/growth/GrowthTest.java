@@ -203,7 +203,7 @@ class GrowthTest {
     GrowthGoal goal = aimAt(4, false);
 
     PinPlan pins = new PinPlan(survey());
-    assertThat(pins.steps()).hasSize(5).contains("pin database 5 to slot 768, for brpop");
+    assertThat(pins.steps()).hasSize(5).contains("pin database 5 to slot 769, for brpop");
     assertThat(pins.applied().bytes(goal.targets().get(0)) / MIB).isEqualTo(700 + 321 / 4);
     assertThat(String.join("\n", new GrowthAdvice(pins.applied()).warnings()))
         .contains("not 35 days", "reloading them: 6", "database 3 has 87 %");
@@ -252,6 +252,23 @@ class GrowthTest {
     apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 9), Set.of()));
     run(goal);
     assertThat(pinsByGroup()).hasToString("[[1, 2], []]");
+  }
+
+  @Test
+  void databasesThatShareASlotStayTogetherWithoutASeenRequest() {
+    form(4);
+    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 9, 3, 10), Set.of()));
+    run(aimAt(4, false));
+    assertThat(pinsByGroup()).hasToString("[[1, 2], [3], [], []]");
+  }
+
+  @Test
+  void requestsWhoseDatabasesAreNotToldApartCountInEveryGroup() {
+    form(4);
+    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 600), Set.of()));
+    run(aimAt(2, false));
+    see("other", 1, 1024, IntStream.range(0, 16).toArray());
+    assertThat(survey().brokenAt(256)).hasSize(1);
   }
 
   @Test

@@ -83,6 +83,7 @@ final class DataRequests {
     }
     if (session.tracking().isMarked()) {
       // CLIENT CACHING concerns this request only.
+      count(first);
       ask(first);
       return;
     }
