@@ -13,6 +13,7 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RetryKeys;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
 import io.raftwood.redis.pubsub.PubSub;
@@ -127,7 +128,10 @@ final class NodeRedis {
                 config.redis().crossGroupWrites(),
                 config.redis().workMax(),
                 node.levels::level),
-            node.cluster.crossings());
+            node.cluster.crossings(),
+            () ->
+                !node.membership.meta().users().confirmed()
+                    && node.levels.likelyLevel() >= SlotRule.PINS_LEVEL);
     return new WithBlocking(
         new LeaderRedisStore(routed, node.cluster, node.replicas), Optional.of(blocking));
   }

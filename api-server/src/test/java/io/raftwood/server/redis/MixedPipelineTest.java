@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.Crossings;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -17,6 +18,7 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +56,22 @@ class MixedPipelineTest {
 
     assertThat(replies.replace(value, "V"))
         .isEqualTo(":1\r\n" + "$5242880\r\nV\r\n".repeat(2) + ":1\r\n$-1\r\n:2\r\n");
+  }
+
+  @Test
+  void theSplitGuardCountsEachRequestOnceHoweverItIsSent() throws IOException {
+    Crossings crossings = new Crossings(data::rule);
+    RedisStore store =
+        new ReplicatedRedisStore(
+            data, data, StorePolicy.flushing(any -> false), crossings, () -> false);
+    String requests =
+        "SINTER a b;MSET x 1 y 1;GET x;MSET x 2 y 2;CLIENT TRACKING ON OPTIN;CLIENT CACHING YES;"
+            + "SUNION a b;WATCH c;SDIFF a b;";
+
+    assertThat(replies(store, requests.replace(";", "\r\n"))).doesNotContain("-");
+
+    assertThat(crossings.across('b')).hasToString("{sdiff=1, sinter=1, sunion=1}");
+    assertThat(crossings.across('y')).hasToString("{mset=2}");
   }
 
   @Test

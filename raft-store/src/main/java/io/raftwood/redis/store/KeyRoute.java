@@ -58,6 +58,12 @@ final class KeyRoute implements RoutingKey {
                     .anyMatch(key -> SlotRule.HASH_TAGS.tagOf(key.name()).isPresent())));
   }
 
+  /** Whether the command uses a database that can be pinned. */
+  boolean dependsOnPins() {
+    return footprint.keys().stream().anyMatch(key -> key.database() != 0)
+        || footprint.wholeDatabases().stream().anyMatch(database -> database != 0);
+  }
+
   /** The position of the group that had {@code key}. */
   int groupOf(RoutingKey key) {
     int slot = key.placement(rule);

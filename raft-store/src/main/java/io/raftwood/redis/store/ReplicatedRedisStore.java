@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
@@ -52,6 +53,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private final StorePolicy policy;
   private final TransactionSteps encoder;
   private final Crossings crossings;
+  private final BooleanSupplier mayLackPins;
   private final AtomicParts atomic;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
@@ -67,16 +69,22 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   /** A store whose requests the split guard does not learn of. */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, StorePolicy policy) {
-    this(client, groups, policy, new Crossings(() -> SlotRule.WHOLE_NAME));
+    this(client, groups, policy, new Crossings(() -> SlotRule.WHOLE_NAME), () -> false);
   }
 
   /**
    * A store for a node's Redis clients.
    *
    * @param crossings is told of commands that need their keys in one group
+   * @param mayLackPins whether {@code groups} may be older than a pin, as after a crash
    */
   public ReplicatedRedisStore(
-      GroupClient client, KvGroups groups, StorePolicy policy, Crossings crossings) {
+      GroupClient client,
+      KvGroups groups,
+      StorePolicy policy,
+      Crossings crossings,
+      BooleanSupplier mayLackPins) {
+    this.mayLackPins = mayLackPins;
     this.policy = policy;
     this.encoder = new TransactionSteps(policy);
     this.crossings = crossings;
@@ -120,6 +128,12 @@ public final class ReplicatedRedisStore implements RedisStore {
       RedisCommand command, KeyRoute route, RequestOptions options) {
     if (route.awaitsRule(DividedCommand.isDivisible(command, policy.dividesWrites()))) {
       return CompletableFuture.failedFuture(new GroupUnavailableException(SlotRule.CHANGING));
+    }
+    // No group sees a refusal, so none could tell that it rests on an old map.
+    if (mayLackPins.getAsBoolean()
+        && route.dependsOnPins()
+        && !DividedCommand.isDivisible(command, false)) {
+      return withoutMap();
     }
     if (command instanceof RedisTransaction calls
         && calls.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_KEYS))) {

@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryShards;
@@ -8,6 +9,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -17,6 +19,7 @@ import io.raftwood.storage.Keyspace;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,29 @@ class PinnedDatabaseTest {
     assertApart(call(4, "move a 3"));
     assertThat(call(4, "exists a")).isEqualTo(ONE);
     assertThat(call(3, "exists a b c zz")).isEqualTo(new RedisReply.Number(2));
+  }
+
+  @Test
+  void aNodeThatMayLackAPinAsksForARetryInsteadOfRefusing() {
+    groups.split(512);
+    RedisStore restarted =
+        new ReplicatedRedisStore(
+            groups, groups, StorePolicy.flushing(any -> true), groups.crossings(), () -> true);
+    Function<RedisCommand, RedisReply> send =
+        command -> restarted.execute(command, TestOptions.INLINE).join().value();
+
+    for (RedisCommand command :
+        List.of(
+            parse(5, "mset a 1 zz 2"),
+            parse(0, "move a 3"),
+            new RedisTransaction(Map.of(), List.of(parse(5, "dbsize"))))) {
+      assertThatThrownBy(() -> send.apply(command))
+          .hasCauseInstanceOf(GroupUnavailableException.class);
+    }
+    assertApart(send.apply(parse(0, "mset a 1 zz 2")));
+    assertThat(send.apply(parse(3, "mset a 1 zz 2"))).isEqualTo(RedisReply.OK);
+    assertThat(send.apply(parse(5, "incr a"))).isEqualTo(ONE);
+    assertThat(send.apply(parse(5, "exists a zz"))).isEqualTo(ONE);
   }
 
   @ParameterizedTest

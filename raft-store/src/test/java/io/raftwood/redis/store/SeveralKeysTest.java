@@ -45,7 +45,8 @@ class SeveralKeysTest {
           shards,
           new StorePolicy(
               any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
-          crossings);
+          crossings,
+          () -> false);
 
   @Test
   void dividedCommandsAnswerAsOneGroupWouldWhereverASplitFalls() {
