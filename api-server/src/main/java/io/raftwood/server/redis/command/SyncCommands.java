@@ -102,8 +102,9 @@ public final class SyncCommands {
       throw LocalCommand.refused("TRYAGAIN", "this node is already sending an RDB file");
     }
     SyncReply reply = new SyncReply(session, () -> isConnected.test(session));
+    CompletableFuture<Reply> first = reply.nextPart();
     Daemons.start("redis-sync", () -> write(reply));
-    return reply.nextPart();
+    return first;
   }
 
   private void write(SyncReply reply) {

@@ -107,7 +107,7 @@ public final class SyncReply {
 
   private boolean send(Reply reply) {
     try {
-      while (isConnected.getAsBoolean()) {
+      while (!demands.isEmpty() || isConnected.getAsBoolean()) {
         whileWaiting.run();
         CompletableFuture<Reply> demand = demands.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         if (demand != null) {
