@@ -308,6 +308,7 @@ class TortureIT {
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text())
         .contains(
+            "PASSED faults: 2 kinds struck",
             "PASSED pin: finished",
             "PASSED pins: a pinned database is whole",
             "PASSED pins: a change hides no key");

@@ -5,6 +5,7 @@ import io.raftwood.bench.torture.check.FailoverCheck;
 import io.raftwood.bench.torture.check.LeadersCheck;
 import io.raftwood.bench.torture.cluster.ClusterShape;
 import io.raftwood.bench.torture.cluster.LeaderWatch;
+import io.raftwood.bench.torture.cluster.Pins;
 import io.raftwood.bench.torture.cluster.ProgramCommand;
 import io.raftwood.bench.torture.cluster.ReplicaComparison;
 import io.raftwood.bench.torture.cluster.TortureCluster;
@@ -182,7 +183,8 @@ final class TortureRun {
   private Workload workload(String name, TortureCluster cluster) {
     return switch (name) {
       case Workloads.BACKUP -> new BackupWorkload(cluster::backup);
-      case Workloads.PINS -> new PinsWorkload(cluster.placements().pins());
+      case Workloads.PINS ->
+          new PinsWorkload(cluster.placements().pins()::establish, Pins.CHANGING_DATABASE);
       default -> Workloads.named(name, settings.servers(), plan.cacheForgets());
     };
   }

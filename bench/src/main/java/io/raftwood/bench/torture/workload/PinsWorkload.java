@@ -4,7 +4,6 @@ import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.CounterCheck;
 import io.raftwood.bench.torture.check.Findings;
 import io.raftwood.bench.torture.check.Observation;
-import io.raftwood.bench.torture.cluster.Pins;
 import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.workload.RedisConnection.Refusal;
 import java.io.IOException;
@@ -35,14 +34,21 @@ public final class PinsWorkload implements Workload {
   private static final Duration HOLD = Duration.ofMillis(700);
   private static final int EMPTY_MILLIS_MAX = 1500;
 
-  private final Pins pins;
+  private final Pinning pins;
+  private final int changingDatabase;
   private final Queue<Observation> jobs = new ConcurrentLinkedQueue<>();
   private final Findings whole = new Findings("pins: a pinned database is whole", "observations");
   private final Findings kept = new Findings("pins: a change hides no key", "keys");
 
-  /** A workload that pins its databases through {@code pins}. */
-  public PinsWorkload(Pins pins) {
+  /** Pins an empty database, and waits until all nodes know it. */
+  public interface Pinning {
+    void establish(int database, int slot) throws IOException;
+  }
+
+  /** The faults change the pin of {@code changingDatabase}. */
+  public PinsWorkload(Pinning pins, int changingDatabase) {
     this.pins = pins;
+    this.changingDatabase = changingDatabase;
   }
 
   @Override
@@ -195,8 +201,7 @@ public final class PinsWorkload implements Workload {
 
     private Object ask(String request) {
       int node = session.anyNode();
-      return select(session, node, Pins.CHANGING_DATABASE)
-          .orElseGet(() -> session.ask(node, request));
+      return select(session, node, changingDatabase).orElseGet(() -> session.ask(node, request));
     }
 
     @Override
