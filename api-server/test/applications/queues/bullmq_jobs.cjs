@@ -4,7 +4,7 @@ const { createInterface } = require('node:readline');
 const { FlowProducer, Queue, QueueEvents, Worker } = require('bullmq');
 
 const sentinels = process.env.PORTS.split(',').map((port) => ({ host: '127.0.0.1', port: Number(port) }));
-const connection = {
+const connection = process.argv[3] === 'direct' ? { ...sentinels[0], db: 2 } : {
   name: 'mymaster', sentinels, db: 2,
   failoverDetector: true, sentinelCommandTimeout: 2000, connectTimeout: 2000,
   disconnectTimeout: 5000, socketTimeout: 15000,

@@ -106,6 +106,7 @@ class ArchitectureTest {
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
           "io.raftwood.cli.client",
+          "io.raftwood.cli.follow",
           "io.raftwood.cli.kv",
           "io.raftwood.cli.tree",
           "io.raftwood.cli.backup",

@@ -76,6 +76,12 @@ final class CliProcess {
     await();
   }
 
+  /** Sends SIGTERM and waits; the exit code. */
+  int terminate() throws InterruptedException {
+    process.terminate();
+    return await();
+  }
+
   /** Waits for its end; the exit code. */
   int await() throws InterruptedException {
     if (!process.awaitEnd(LIMIT)) {

@@ -59,7 +59,7 @@ public final class TransferProgress {
     }
   }
 
-  static void pause(long nanos) {
+  public static void pause(long nanos) {
     try {
       if (nanos > 0) {
         TimeUnit.NANOSECONDS.sleep(nanos);

@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer;
 import io.raftwood.kv.KvLimits;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +24,13 @@ record DatabaseChoice(int source, int target, boolean all) {
   /** The source's database whose keys go to {@code database}. */
   int sourceOf(int database) {
     return all ? database : source;
+  }
+
+  /** The target's database for each of the source's, ascending. */
+  Map<Integer, Integer> mapping() {
+    Map<Integer, Integer> mapping = new TreeMap<>(Map.of(source, target));
+    IntStream.range(0, all ? KvLimits.DATABASES : 0).forEach(same -> mapping.put(same, same));
+    return mapping;
   }
 
   /** The target's databases that get keys from {@code databases}, ascending; never none. */

@@ -12,6 +12,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -49,9 +50,10 @@ import picocli.CommandLine.Spec;
       "  raftwood import dump.rdb",
       "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
+      "  raftwood import redis://10.0.9.1 --all-databases --follow",
       "",
       "hustdb does not list expiry times, so its records are imported without one. Stop writes"
-          + " to the source first. An interrupted import leaves FILE.imported, or the --state"
+          + " to the source first, unless you --follow it. An interrupted import leaves FILE.imported, or the --state"
           + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
@@ -79,6 +81,7 @@ public final class ImportCommand implements Callable<Integer> {
   private List<String> source = List.of();
 
   @Mixin private SourceOptions from;
+  @Mixin private FollowOptions follow;
 
   @Option(
       names = "--state",
@@ -150,6 +153,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private void requireFit(Optional<RedisAddress> redis, boolean rdb) {
     from.requireFit(redis, rdb);
+    follow.requireFit(redis.isPresent() && !verify && !overwrite && !from.allowsEviction());
     if (verify && (overwrite || redis.isEmpty() && !rdb)) {
       throw CommandFailedException.usage(
           "--verify is for redis:// or an RDB file, without --overwrite");
@@ -167,6 +171,14 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private void fromRedis(RedisAddress address, CommandSession session, TransferProgress pace) {
+    if (follow.enabled) {
+      ProgressLine lag =
+          new ProgressLine(spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), true);
+      RedisFollow.Display display = new RedisFollow.Display(spec.commandLine().getOut(), pace, lag);
+      new RedisFollow(session, address, from, follow, display, options.timeoutSeconds())
+          .run(Path.of(stateOfRedis() + ".follow"));
+      return;
+    }
     try (RedisSource redis = new RedisSource(address)) {
       importKeys(
           session,
@@ -243,7 +255,8 @@ public final class ImportCommand implements Callable<Integer> {
           session,
           pace,
           from.databasesOfFile(),
-          destination -> new RdbImport(rdb, destination, pace, from.pattern()).run());
+          destination ->
+              new RdbImport(rdb, destination, pace, from.pattern(), millis -> millis).run());
     }
   }
 

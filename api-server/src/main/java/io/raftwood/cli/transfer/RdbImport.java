@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -34,6 +35,7 @@ final class RdbImport {
   private final RedisPosition position;
   private final TransferProgress pace;
   private final GlobPattern pattern;
+  private final LongUnaryOperator expiries;
   private final TargetKeys target;
   private final KeyDestination destination;
   private final Map<Bytes, Value> batch = new LinkedHashMap<>();
@@ -41,7 +43,14 @@ final class RdbImport {
   private long batchBytes;
   private long keysRead;
 
-  RdbImport(RdbFile file, KeyDestination destination, TransferProgress pace, String pattern) {
+  /** {@code expiries} maps each expiry of the file, or 0 for none, to the one that is stored. */
+  RdbImport(
+      RdbFile file,
+      KeyDestination destination,
+      TransferProgress pace,
+      String pattern,
+      LongUnaryOperator expiries) {
+    this.expiries = expiries;
     this.file = file;
     this.position = destination.position;
     this.pace = pace;
@@ -71,7 +80,8 @@ final class RdbImport {
             position.scanned(Long.toString(keysRead), List.of(key.name()));
           }
           if (position.isWaiting(key.name())) {
-            copy(key, reader);
+            long expiry = expiries.applyAsLong(key.expiryMillis());
+            copy(new RdbKey(key.database(), key.name(), key.type(), expiry), reader);
           }
         });
     flush();
@@ -157,7 +167,9 @@ final class RdbImport {
       }
     }
 
-    private void add(RdbElement element) {
+    private void add(RdbElement read) {
+      RdbElement element =
+          new RdbElement(read.name(), read.value(), expiries.applyAsLong(read.expiryMillis()));
       if (element.expiryMillis() != 0 && !target.has(KvLimits.FIELD_EXPIRY_LEVEL)) {
         refusal =
             Optional.of(

@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -112,7 +113,7 @@ final class RedisHeadroom {
   }
 
   RedisReply ask(Object... arguments) {
-    return pipeline(List.of(RedisSource.call(arguments))).next();
+    return pipeline(List.of(RespCodec.command(arguments))).next();
   }
 
   private static long bytesOf(List<Bytes> call) {

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -116,12 +118,36 @@ final class RedisInfo {
     return databases;
   }
 
+  private boolean hasOtherMasters() {
+    // A node that has just started counts one master, however many there are.
+    boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
+    return isInCluster() && !alone;
+  }
+
+  /** Why this server cannot be followed. */
+  Optional<String> obstacleToFollowing() {
+    if (field("redis_version").matches("[0-6]\\..*")) {
+      return Optional.of("replicates scripts or relative expiries: upgrade it to Redis 7.0");
+    }
+    if (field("role").equals("slave")) {
+      return Optional.of("is a replica: give the address of its master");
+    }
+    return hasOtherMasters()
+        ? Optional.of("is a shard of a Redis Cluster: --follow needs a master with all keys")
+        : Optional.empty();
+  }
+
+  /** The replication offset, if the replication ID is {@code history}. */
+  OptionalLong offsetIn(String history) {
+    return field("master_replid").equals(history) && field("role").equals("master")
+        ? OptionalLong.of(number("master_repl_offset"))
+        : OptionalLong.empty();
+  }
+
   /** Descriptions of the data that an import of {@code choice} does not cover. */
   List<String> gaps(DatabaseChoice choice) {
     List<String> gaps = new ArrayList<>(choice.gaps(databases()));
-    // A node that has just started counts one master, however many there are.
-    boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
-    if (isInCluster() && !alone) {
+    if (hasOtherMasters()) {
       gaps.add(
           "the keys of the other masters of this Redis Cluster: import each master"
               + " separately");

@@ -1,6 +1,6 @@
 package io.raftwood.cli.transfer;
 
-import static io.raftwood.cli.transfer.RedisSource.call;
+import static io.raftwood.redis.syntax.RespCodec.command;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
@@ -70,9 +70,9 @@ final class RedisReads {
     List<List<Bytes>> calls = new ArrayList<>();
     types.forEach(
         (name, type) -> {
-          calls.add(call(type.map(RedisReads::countCommand).orElse("STRLEN"), name));
+          calls.add(command(type.map(RedisReads::countCommand).orElse("STRLEN"), name));
           if (type.isPresent()) {
-            calls.add(call("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
+            calls.add(command("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
           }
         });
     Iterator<RedisReply> replies = headroom.pipeline(calls);
@@ -99,7 +99,7 @@ final class RedisReads {
 
   private Map<Bytes, Optional<ObjectType>> types(List<Bytes> names) {
     Iterator<RedisReply> replies =
-        headroom.pipeline(names.stream().map(name -> call("TYPE", name)).toList());
+        headroom.pipeline(names.stream().map(name -> command("TYPE", name)).toList());
     Map<Bytes, Optional<ObjectType>> types = new LinkedHashMap<>();
     for (Bytes name : names) {
       RedisReply reply = replies.next();
@@ -134,10 +134,11 @@ final class RedisReads {
 
   private static List<Bytes> reading(RedisKey key, String cursor) {
     if (key.type().isEmpty()) {
-      return call("GET", key.name());
+      return command("GET", key.name());
     }
     if (key.type().get() == ObjectType.LIST) {
-      return call("LRANGE", key.name(), cursor, Long.parseLong(cursor) + key.pieceElements() - 1);
+      return command(
+          "LRANGE", key.name(), cursor, Long.parseLong(cursor) + key.pieceElements() - 1);
     }
     String command =
         switch (key.type().get()) {
@@ -146,11 +147,11 @@ final class RedisReads {
           case SORTED_SET -> "ZSCAN";
           case LIST, STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
         };
-    return call(command, key.name(), cursor, "COUNT", key.pieceElements());
+    return command(command, key.name(), cursor, "COUNT", key.pieceElements());
   }
 
   private List<Bytes> expiry(RedisKey key) {
-    return call(saysMoments ? "PEXPIRETIME" : "PTTL", key.name());
+    return command(saysMoments ? "PEXPIRETIME" : "PTTL", key.name());
   }
 
   /** The first piece of each key, with the expiry that it had at the same moment. */
@@ -168,7 +169,8 @@ final class RedisReads {
   private Optional<List<Piece>> inTransactions(List<RedisKey> keys) {
     List<List<Bytes>> calls = new ArrayList<>();
     for (RedisKey key : keys) {
-      calls.addAll(List.of(call("MULTI"), expiry(key), reading(key, FIRST_CURSOR), call("EXEC")));
+      calls.addAll(
+          List.of(command("MULTI"), expiry(key), reading(key, FIRST_CURSOR), command("EXEC")));
     }
     List<RedisReply> replies = new ArrayList<>();
     headroom.pipeline(calls).forEachRemaining(replies::add);
@@ -219,7 +221,8 @@ final class RedisReads {
     if (!watch(key)) {
       return Optional.empty();
     }
-    Iterator<RedisReply> head = headroom.pipeline(List.of(expiry(key), call("STRLEN", key.name())));
+    Iterator<RedisReply> head =
+        headroom.pipeline(List.of(expiry(key), command("STRLEN", key.name())));
     RedisReply expiry = head.next();
     boolean whole = head.next().equals(new RedisReply.Number(key.bytes()));
     ByteWriter value = new ByteWriter((int) key.bytes());
@@ -383,7 +386,8 @@ final class RedisReads {
 
   private static List<Bytes> expiryOfFields(Piece piece) {
     List<Bytes> arguments =
-        new ArrayList<>(call("HPEXPIRETIME", piece.key().name(), "FIELDS", piece.values().size()));
+        new ArrayList<>(
+            command("HPEXPIRETIME", piece.key().name(), "FIELDS", piece.values().size()));
     arguments.addAll(piece.values().keySet());
     return arguments;
   }

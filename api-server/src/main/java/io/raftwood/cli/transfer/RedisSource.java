@@ -26,6 +26,7 @@ import javax.net.ssl.SSLSocket;
 final class RedisSource implements AutoCloseable {
   private final RedisAddress address;
   private final Socket socket = new Socket();
+  private Socket outer = socket;
   private RespCodec connection;
   private int selected;
 
@@ -42,10 +43,10 @@ final class RedisSource implements AutoCloseable {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(timeoutSeconds * 1000);
       socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutSeconds * 1000);
-      Socket outer = tls.isPresent() ? encrypted(tls.get()) : socket;
+      outer = tls.isPresent() ? encrypted(tls.get()) : socket;
       connection = new RespCodec(outer.getInputStream(), outer.getOutputStream());
       // Any reply will do: the password is sent only to a server that speaks RESP.
-      RedisReply first = connection.call(List.of(call("PING"))).get(0);
+      RedisReply first = connection.call(List.of(RespCodec.command("PING"))).get(0);
       if (first instanceof RedisReply.Error error && error.code().equals("DENIED")) {
         throw refusal(first);
       }
@@ -71,13 +72,13 @@ final class RedisSource implements AutoCloseable {
   }
 
   private Socket encrypted(SSLContext context) throws IOException {
-    SSLSocket outer =
+    SSLSocket secure =
         (SSLSocket)
             context.getSocketFactory().createSocket(socket, address.host(), address.port(), true);
-    SSLParameters parameters = outer.getSSLParameters();
+    SSLParameters parameters = secure.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    outer.setSSLParameters(parameters);
-    return outer;
+    secure.setSSLParameters(parameters);
+    return secure;
   }
 
   private void logIn(List<String> login) {
@@ -92,15 +93,13 @@ final class RedisSource implements AutoCloseable {
     return address;
   }
 
-  /** Builds a command. Arguments other than {@link Bytes} are converted to text. */
-  static List<Bytes> call(Object... arguments) {
-    return Stream.of(arguments)
-        .map(argument -> argument instanceof Bytes bytes ? bytes : Bytes.utf8(argument.toString()))
-        .toList();
+  /** The connection, for what is not a request with a reply. */
+  Socket socket() {
+    return outer;
   }
 
   RedisReply ask(Object... arguments) {
-    return pipeline(List.of(call(arguments))).next();
+    return pipeline(List.of(RespCodec.command(arguments))).next();
   }
 
   Iterator<RedisReply> pipeline(List<List<Bytes>> calls) {

@@ -60,7 +60,7 @@ final class RedisStreamReads {
   }
 
   private void then(Function<List<RedisReply>, List<StreamPart>> parts, Object... call) {
-    steps.add(new Step(RedisSource.call(call), parts));
+    steps.add(new Step(RespCodec.command(call), parts));
   }
 
   private void thenEntries(StreamId from) {

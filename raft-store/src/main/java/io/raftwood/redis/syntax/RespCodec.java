@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A minimal RESP2 client for calls to another server. Blocks. For one thread. */
 public final class RespCodec {
@@ -34,6 +35,13 @@ public final class RespCodec {
   public List<RedisReply> call(List<List<Bytes>> calls) throws IOException {
     send(calls);
     return replies(calls.size(), 0);
+  }
+
+  /** Builds a command. Arguments other than {@link Bytes} are converted to text. */
+  public static List<Bytes> command(Object... arguments) {
+    return Stream.of(arguments)
+        .map(argument -> argument instanceof Bytes bytes ? bytes : Bytes.utf8(argument.toString()))
+        .toList();
   }
 
   /** {@code calls} as they are sent. */

@@ -1,0 +1,96 @@
+package io.raftwood.cli.follow;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** A follower's files. Its lock admits one process, which another can ask to finish. */
+public final class FollowDirectory implements AutoCloseable {
+  private static final String LOCK = "lock";
+  private static final String FINISH = "finish";
+  private static final String CAUGHT_UP = "caught-up";
+
+  private final Path path;
+  private final FileChannel lock;
+  private boolean locked;
+
+  /** Creates the directory for its owner alone, since it holds the source's data. */
+  public FollowDirectory(Path path) throws IOException {
+    this.path = path;
+    Files.createDirectories(
+        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    lock =
+        FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  public Path state() {
+    return path.resolve("state");
+  }
+
+  public Path snapshot() {
+    return path.resolve("snapshot.rdb");
+  }
+
+  /** Takes the lock if it is free. A request to finish was for the previous holder. */
+  public boolean tryLock() throws IOException {
+    try {
+      locked = lock.tryLock() != null;
+    } catch (OverlappingFileLockException e) {
+      return false;
+    }
+    if (locked) {
+      Files.deleteIfExists(path.resolve(FINISH));
+    }
+    return locked;
+  }
+
+  public void askToFinish() throws IOException {
+    Files.write(path.resolve(FINISH), new byte[0]);
+  }
+
+  public boolean isAskedToFinish() {
+    return Files.exists(path.resolve(FINISH));
+  }
+
+  /** Tells the process that has asked to finish that all changes are applied. */
+  public void markCaughtUp() throws IOException {
+    Files.write(path.resolve(CAUGHT_UP), new byte[0]);
+  }
+
+  public boolean isCaughtUp() {
+    return Files.exists(path.resolve(CAUGHT_UP));
+  }
+
+  /** Deletes all but the lock; the state goes last. */
+  public void clear() throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
+      for (Path file : files) {
+        if (!file.endsWith(LOCK) && !file.equals(state())) {
+          Files.delete(file);
+        }
+      }
+    }
+    Files.deleteIfExists(state());
+  }
+
+  /** Removes the directory, unless there is something to resume. */
+  @Override
+  public void close() throws IOException {
+    try (lock) {
+      if (locked && Files.exists(path) && !Files.exists(state())) {
+        clear();
+        Files.delete(path.resolve(LOCK));
+        Files.delete(path);
+      }
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.raftwood.cli.follow;
+
+import io.raftwood.redis.GlobPattern;
+import java.util.Map;
+
+/**
+ * What is followed.
+ *
+ * @param databases the cluster's database for each of the source's
+ * @param crossGroupWrites whether a transaction may be divided among groups
+ */
+public record FollowScope(
+    Map<Integer, Integer> databases, GlobPattern pattern, boolean crossGroupWrites) {}

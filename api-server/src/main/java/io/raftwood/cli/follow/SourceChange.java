@@ -1,0 +1,43 @@
+package io.raftwood.cli.follow;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.raft.DatabaseKey;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.RespCodec;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * A command or transaction of the source, in the cluster's terms.
+ *
+ * @param end the replication offset after it
+ * @param name for messages
+ * @param flushed the databases that it empties; then it has no writes
+ */
+record SourceChange(long end, String name, List<Write> writes, Set<Integer> flushed) {
+  /** A command, whose name is in lower case. */
+  record Write(int database, List<Bytes> arguments, List<DatabaseKey> keys) {
+    static Write deleting(int database, Bytes key) {
+      return new Write(
+          database, RespCodec.command("del", key), List.of(new DatabaseKey(database, key)));
+    }
+
+    boolean isDeletion() {
+      return arguments.get(0).toUtf8().equals("del");
+    }
+  }
+
+  static String nameOf(List<Bytes> command) {
+    String name = Arguments.shown(command.get(0)).toUpperCase(Locale.ROOT);
+    return command.size() == 1 ? name : name + " '" + Arguments.shown(command.get(1)) + "'";
+  }
+
+  static CommandFailedException refusal(String name, String token, String why) {
+    return new CommandFailedException(
+        ExitCode.FAILED, token, PrintableBytes.escaped("cannot apply " + name + ": " + why));
+  }
+}

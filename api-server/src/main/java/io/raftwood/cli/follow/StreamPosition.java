@@ -1,0 +1,4 @@
+package io.raftwood.cli.follow;
+
+/** A replication offset between two changes, and the source's database that is selected there. */
+public record StreamPosition(long offset, int database) {}

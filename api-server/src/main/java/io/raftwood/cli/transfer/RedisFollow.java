@@ -1,0 +1,324 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.TextLines;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.follow.ChangeApplier;
+import io.raftwood.cli.follow.ChangeLog;
+import io.raftwood.cli.follow.ClusterCalls;
+import io.raftwood.cli.follow.FinishSignal;
+import io.raftwood.cli.follow.FollowDirectory;
+import io.raftwood.cli.follow.FollowScope;
+import io.raftwood.cli.follow.GroupCheckpoints;
+import io.raftwood.cli.follow.HeldExpiry;
+import io.raftwood.cli.follow.StreamPosition;
+import io.raftwood.cli.text.ProgressLine;
+import io.raftwood.cli.transfer.FollowState.Phase;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.GlobPattern;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * {@code import --follow}: imports a snapshot, applies the changes after it, and at the end
+ * releases the expiries. A later run resumes each phase. Methods throw {@link
+ * CommandFailedException}.
+ */
+final class RedisFollow {
+  private static final long POLL_NANOS = 20_000_000;
+  private static final String WAYS_ON =
+      "Following has not finished, and no copied key expires. Run the command again: unchanged to resume, with"
+          + " --start-over to copy anew, or with --finish --force to keep what has arrived.";
+
+  /**
+   * Where it reports: results go to {@code out}, the copy to {@code pace}, and the lag to {@code
+   * lag}.
+   */
+  record Display(PrintWriter out, TransferProgress pace, ProgressLine lag) {}
+
+  private final CommandSession session;
+  private final ClusterCalls cluster;
+  private final RedisAddress address;
+  private final SourceOptions from;
+  private final FollowOptions options;
+  private final FollowScope scope;
+  private final Display display;
+  private final int timeoutSeconds;
+  private final FinishSignal signal = new FinishSignal();
+  private FollowDirectory directory;
+  private FollowState state;
+
+  RedisFollow(
+      CommandSession session,
+      RedisAddress address,
+      SourceOptions from,
+      FollowOptions options,
+      Display display,
+      int timeoutSeconds) {
+    this.session = session;
+    this.cluster = new ClusterCalls(session);
+    this.address = address;
+    this.from = from;
+    this.options = options;
+    this.display = display;
+    this.timeoutSeconds = timeoutSeconds;
+    this.scope =
+        new FollowScope(
+            from.databases(address).mapping(),
+            new GlobPattern(Bytes.utf8(from.pattern())),
+            options.crossGroupWrites);
+  }
+
+  /** Keeps its files in the directory {@code path}. */
+  void run(Path path) {
+    signal.around(
+        () -> {
+          try (FollowDirectory opened = new FollowDirectory(path)) {
+            directory = opened;
+            if (takeOver()) {
+              runPhases();
+            }
+            say("finished");
+          } catch (IOException e) {
+            throw advised(new CommandFailedException(ExitCode.FAILED, TextLines.describe(e)));
+          } catch (CommandFailedException e) {
+            throw advised(e);
+          } finally {
+            display.lag().end();
+          }
+        },
+        session::warn);
+  }
+
+  private CommandFailedException advised(CommandFailedException e) {
+    if (state == null || state.phase() == Phase.NEW) {
+      return e;
+    }
+    return CommandFailedException.advised(
+        e.exitCode(),
+        e.reason(),
+        state.phase() == Phase.RELEASING
+            ? "Some keys do not expire yet. Run the command again."
+            : WAYS_ON);
+  }
+
+  /** Takes the lock. Returns false if its holder has finished on request. */
+  private boolean takeOver() throws IOException {
+    if (options.finish && !Files.exists(directory.state())) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          directory.tryLock()
+              ? "there is nothing to finish in "
+                  + directory.path()
+                  + ": give the follower's --state"
+              : "the follower is still receiving the snapshot");
+    }
+    if (directory.tryLock()) {
+      return true;
+    }
+    if (!options.finish) {
+      throw new CommandFailedException(
+          ExitCode.CONFLICT, "another follower is using " + directory.path());
+    }
+    directory.askToFinish();
+    boolean announced = false;
+    while (!directory.tryLock()) {
+      if (!announced && directory.isCaughtUp()) {
+        announceSwitch();
+        announced = true;
+      }
+      TransferProgress.pause(POLL_NANOS);
+    }
+    boolean finished = !Files.exists(directory.state());
+    if (finished && !announced) {
+      announceSwitch();
+    }
+    return !finished;
+  }
+
+  private void runPhases() throws IOException {
+    String what = ClusterSummary.ask(session).id() + " " + scope.databases() + " " + from.pattern();
+    state = new FollowState(directory, what);
+    // From the release on, the keys may be in use.
+    boolean unused = state.phase() == Phase.COPYING || state.phase() == Phase.FOLLOWING;
+    if (options.startOver && unused || state.phase() == Phase.DISCARDING) {
+      discard();
+      state = new FollowState(directory, what);
+    }
+    if (state.phase() == Phase.NEW) {
+      begin();
+    } else if (state.phase() != Phase.RELEASING) {
+      session.warn("raftwood: resuming according to " + directory.path());
+      follow(Optional.empty());
+    }
+    // Without its checkpoint, a late request does nothing.
+    remove(0, GroupCheckpoints.pattern(state.id()), UnaryOperator.identity());
+    if (state.isIncomplete()) {
+      say("ended by force: the cluster may lack changes of the source. Restoring expiries");
+    } else {
+      directory.markCaughtUp();
+      announceSwitch();
+    }
+    ExpiryRelease.run(cluster, scope, display.pace());
+    directory.clear();
+  }
+
+  private void announceSwitch() {
+    say("caught up: clients can switch to the cluster. Restoring expiries");
+  }
+
+  private void discard() throws IOException {
+    // The copy may be all that is left of a source that is gone.
+    connect().close();
+    state.enter(Phase.DISCARDING);
+    remove(0, GroupCheckpoints.pattern(state.id()), UnaryOperator.identity());
+    scope
+        .databases()
+        .values()
+        .forEach(database -> remove(database, scope.pattern(), GroupCheckpoints::others));
+    directory.clear();
+  }
+
+  private void remove(int database, GlobPattern pattern, UnaryOperator<List<Bytes>> filter) {
+    cluster.scan(
+        database, pattern, names -> new TargetKeys(session).remove(database, filter.apply(names)));
+  }
+
+  private void begin() throws IOException {
+    if (!new TargetKeys(session).has(KvLimits.FIELD_EXPIRY_LEVEL)) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "--follow needs feature level "
+              + KvLimits.FIELD_EXPIRY_LEVEL
+              + "; 'raftwood admin level' says what is missing");
+    }
+    scope.databases().values().forEach(this::requireEmpty);
+    directory.clear();
+    try (ReplicaLink link = new ReplicaLink(connect())) {
+      state.advanceTo(new StreamPosition(link.download(directory.snapshot(), display.pace()), 0));
+      state.saveHistory(link.history());
+      state.enter(Phase.COPYING);
+      follow(Optional.of(link));
+    }
+  }
+
+  /** A change has the same effect as in the source only if it meets the same data. */
+  private void requireEmpty(int database) {
+    cluster.scan(
+        database,
+        scope.pattern(),
+        names -> {
+          List<Bytes> keys = GroupCheckpoints.others(names);
+          if (!keys.isEmpty()) {
+            throw new CommandFailedException(
+                ExitCode.FAILED,
+                ("database %d of the cluster is not empty: it has the key %s. Nothing was imported;"
+                        + " empty it, or give --to-database or --match")
+                    .formatted(database, Target.quoted(keys.get(0))));
+          }
+        });
+  }
+
+  private RedisSource connect() {
+    RedisSource redis = new RedisSource(address);
+    try {
+      redis.connect(from, timeoutSeconds);
+      return redis;
+    } catch (CommandFailedException e) {
+      redis.close();
+      throw e;
+    }
+  }
+
+  private void follow(Optional<ReplicaLink> link) throws IOException {
+    ChangeLog log = new ChangeLog(directory.path(), state.position().offset());
+    try (ChangeReceiver receiver =
+        new ChangeReceiver(this::connect, log, state.history(), state::saveHistory)) {
+      FollowLoop loop =
+          new FollowLoop(
+              state,
+              log,
+              receiver,
+              () -> new ChangeApplier(cluster, scope, state.checkpoints(cluster, scope)),
+              display.lag(),
+              Duration.ofSeconds(timeoutSeconds));
+      if (options.force) {
+        salvage(loop);
+      } else {
+        receiver.start(link);
+        copy();
+        signal.listen();
+        loop.run(() -> options.finish || signal.isReceived() || directory.isAskedToFinish());
+      }
+    }
+    state.enter(Phase.RELEASING);
+  }
+
+  private void salvage(FollowLoop loop) throws IOException {
+    try {
+      copy();
+      while (loop.round()) {
+        display.lag().show(() -> "finishing: offset " + state.position().offset());
+      }
+    } catch (CommandFailedException e) {
+      if (ClusterCalls.isTransient(e)) {
+        throw e;
+      }
+      session.warn("raftwood: warning: " + e.reason());
+    }
+    state.markIncomplete();
+  }
+
+  private void copy() throws IOException {
+    if (state.phase() != Phase.COPYING) {
+      return;
+    }
+    Path checkpoint = directory.path().resolve("copy");
+    DatabaseChoice choice = from.databases(address);
+    try (ImportInput input =
+            new ImportInput(directory.snapshot().toString(), InputStream.nullInputStream());
+        RdbFile rdb = new RdbFile(input, directory.path());
+        LeftOutKeys leftOut = new LeftOutKeys(checkpoint)) {
+      rdb.check(display.pace());
+      RedisPosition position =
+          new RedisPosition(session, new TransferState(checkpoint), leftOut, choice);
+      new RdbImport(
+              rdb,
+              new KeyWrites(session, position, false),
+              display.pace(),
+              from.pattern(),
+              HeldExpiry::hold)
+          .run();
+      say("copied: " + position.counts());
+      choice
+          .gaps(rdb.databases())
+          .forEach(gap -> session.warn("raftwood: warning: not followed: " + gap));
+      if (!position.gaps().isEmpty()) {
+        throw new CommandFailedException(
+            ExitCode.FAILED,
+            "keys that are left out cannot be followed:\n  "
+                + String.join("\n  ", position.gaps()));
+      }
+    }
+    state.enter(Phase.FOLLOWING);
+    Files.delete(directory.snapshot());
+  }
+
+  private void say(String result) {
+    display.lag().end();
+    display.out().println(result);
+    display.out().flush();
+  }
+}

@@ -1,0 +1,270 @@
+package io.raftwood.it;
+
+import static io.raftwood.it.FollowedRedis.REDIS_7;
+import static io.raftwood.it.FollowedRedis.REDIS_8;
+import static io.raftwood.it.FollowedRedis.VALKEY;
+import static io.raftwood.it.FollowedRedis.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.fixtures.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code import --follow} from real servers into one node with several groups. */
+@Timeout(300)
+class FollowIT {
+  private static final String ALL = "--follow --all-databases";
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  /** The slots of these keys are 97 and 832. */
+  private static final String ACROSS_GROUPS = "MSET a 1 zz 2";
+
+  private static final String CHANGES =
+      """
+      SET a 1 EX 9000 NX GET; EXPIRE a 9900 GT; INCRBYFLOAT a 1.5; SETEX b 9000 x; GETEX b PERSIST; APPEND b y
+      SET century v EX 3200000000; EXPIRE century 9000 LT; SET far v PXAT 9000000000000000; MSETNX {m}1 1 {m}2 2
+      RENAME {k}old {k}new; COPY {k}new {k}copy DB 3; MOVE b 4; PFADD p a b c; PFCOUNT p; PUBLISH news hello
+      SADD s 1 2 3 4; SPOP s 2; RPUSH {l}1 3 1 2; BLMOVE {l}1 {l}2 LEFT LEFT 0; SORT {l}1 STORE {l}3
+      GEOADD g 13.4 52.5 berlin; ZADD z 0.1 a inf b 0 c; ZINCRBY z 0.2 a; BZPOPMIN z 0; SETBIT bits 99 1
+      XADD x MAXLEN ~ 10 LIMIT 5 1-1 limit v; XADD x * f v; XADD x * f v; XADD x * f v; XGROUP CREATE x g 0
+      XREADGROUP GROUP g c COUNT 2 STREAMS x >; XREADGROUP GROUP g d COUNT 1 STREAMS x >; XDEL x 1-1
+      XAUTOCLAIM x g e 0 0; MULTI; INCR {t}1; SELECT 5; INCR {t}2; EXEC; SET gone 1; FLUSHDB; INCR {t}2; SELECT 0
+      EVAL "for i = 1, 1500 do redis.call('incr', 'n') end" 0; HSET h a 1 b 2 c 3""";
+  private static final String FIELD_CHANGES =
+      """
+      HEXPIRE h 9000 FIELDS 1 a; HEXPIRE h 9900 NX FIELDS 2 a b; HINCRBYFLOAT h a 1.5; HGETDEL h FIELDS 1 c
+      HSETEX h FNX EX 9000 FIELDS 1 pxat 1; HGETEX h PERSIST FIELDS 1 b; SET n 4 IFEQ 1500""";
+
+  private static EmbeddedCluster cluster;
+  private static int raftwood;
+
+  @TempDir Path directory;
+  private FollowedRedis redis;
+  private CompletableFuture<String> follower;
+  private int marks;
+
+  @BeforeAll
+  static void startCluster(@TempDir Path home) throws IOException {
+    raftwood = FreePorts.take(1).get(0);
+    ClusterSpec spec =
+        ClusterSpec.calm().withNodes(1).withDataGroups(2).with("redis.port", "" + raftwood);
+    cluster = EmbeddedCluster.start(spec.with("redis.allow-flush", "true"), home);
+  }
+
+  @AfterAll
+  static void stopCluster() {
+    cluster.close();
+  }
+
+  @AfterEach
+  void clear() throws IOException {
+    if (redis != null) {
+      redis.close();
+    }
+    send(raftwood, "FLUSHALL");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY})
+  void allKindsOfChangesArrive(String name) throws IOException {
+    start(name).send("SET {k}old v EX 9000", "HSET early f v");
+    if (!name.equals(REDIS_7)) {
+      redis.send("HEXPIRE early 9000 FIELDS 1 f");
+    }
+    follow(0, ALL);
+    redis.send((name.equals(REDIS_7) ? CHANGES : CHANGES + "\n" + FIELD_CHANGES).split("; |\n"));
+    redis.send("CLIENT KILL TYPE replica", "RPUSH long" + " e".repeat(9000));
+    for (String key : List.of("a", "s", "z", "h", "{l}1")) {
+      redis.send(
+          "EVAL \"redis.call('restore', 'r' .. KEYS[1], 9000000, redis.call('dump', KEYS[1]))\" 1 "
+              + key);
+    }
+
+    assertThat(redis.importing(5, ALL)).contains("another follower");
+    finishAndVerify();
+    assertThat(follower.join()).contains("following: offset", "caught up");
+  }
+
+  @Test
+  @Tag("release")
+  void aRunThatHasLostItsProgressAppliesNothingTwiceEvenAfterASplit() throws IOException {
+    start(REDIS_7).send("CONFIG SET repl-diskless-sync no", "SET flushed 1");
+    follow(1, ALL);
+    Path state = directory.resolve("state.follow/state");
+    byte[] early = Files.readAllBytes(state);
+    redis.send("FLUSHALL");
+    String[] increments =
+        IntStream.range(0, 300).mapToObj(i -> "INCR n" + i * 37).toArray(String[]::new);
+    redis.send(increments);
+    awaitApplied();
+    new Splits(cluster).at(256);
+    redis.send(increments);
+    assertThat(stopBy(ACROSS_GROUPS)).contains("cannot apply MSET 'a'", "several data groups");
+    Files.write(state, early);
+    redis.send(increments);
+
+    finishAndVerify();
+  }
+
+  @Test
+  void onlyTheSourceExpiresKeysAndFieldsUntilTheEnd() throws IOException {
+    start(REDIS_8);
+    follow(1, ALL);
+    // The follower stops between the short expiries and their renewal.
+    redis.send(
+        String.join(
+            "\r\n",
+            "SET session v PX 1500",
+            "HSETEX h PX 1500 FIELDS 1 f v",
+            "SET brief v PX 1500",
+            ACROSS_GROUPS,
+            "EXPIRE session 9000",
+            "HPERSIST h FIELDS 1 f"));
+    follower.join();
+    Await.until("a key expires", LIMIT, () -> redis.send("EXISTS brief").equals(":0"));
+    assertThat(send(raftwood, "EXISTS session h brief")).isEqualTo(":3");
+
+    finishAndVerify();
+    assertThat(send(raftwood, "EXISTS session h brief")).isEqualTo(":2");
+  }
+
+  @Test
+  @Tag("release")
+  void itGoesOnWithThePromotedReplicaButNotWithAnotherServer() throws IOException {
+    try (FollowedRedis master = start(REDIS_7)) {
+      follow(1, ALL);
+      start(REDIS_7);
+      master.send(ACROSS_GROUPS);
+      follower.join();
+      assertThat(redis.importing(1, ALL + " --cross-group-writes --finish"))
+          .contains("must start over", "repl-backlog-size");
+      redis.send("REPLICAOF 127.0.0.1 " + master.port);
+      assertThat(redis.importing(1, ALL + " --cross-group-writes")).contains("is a replica");
+      Await.until(
+          "it is in sync", LIMIT, () -> redis.send("INFO replication").contains("link_status:up"));
+      // The new master's backlog begins only here.
+      CompletableFuture<String> again =
+          CompletableFuture.supplyAsync(
+              () -> master.importing(1, ALL + " --cross-group-writes"), FollowIT::inThread);
+      master.send("INCR n", "WAIT 2 0");
+      redis.send("REPLICAOF NO ONE", "INCR n");
+      master.send("REPLICAOF 127.0.0.1 " + redis.port, "CLIENT KILL TYPE replica");
+      assertThat(again.join()).contains("is a replica");
+    }
+    finishAndVerify();
+  }
+
+  @Test
+  void aFailedChangeIsNamedInEachRunUntilItStartsOver() throws IOException {
+    start(REDIS_7);
+    follow(1, ALL);
+    send(raftwood, "SET list intruder", "SET stray 1");
+    assertThat(stopBy("RPUSH list e")).contains("must start over: RPUSH 'list' failed: WRONGTYPE");
+    assertThat(redis.importing(1, ALL + " --finish")).contains("RPUSH 'list' failed");
+
+    follow(0, ALL + " --start-over");
+    finishAndVerify();
+    follower.join();
+    assertThat(redis.importing(1, ALL + " --start-over")).contains("is not empty");
+  }
+
+  @Test
+  void aPartOfTheSourceIsFollowedAndCanBeKeptWhenTheSourceIsGone() throws IOException {
+    String part = "--follow --to-database=7 --match=m*";
+    send(raftwood, "SET mine 1", "SELECT 7", "SET other 1");
+    start(REDIS_7);
+    follow(1, part);
+    redis.send(
+        "FLUSHALL",
+        "MSET m 1 x 2",
+        "PEXPIREAT m 4000000000000",
+        "SWAPDB 1 2",
+        "SELECT 1",
+        "INCR m");
+    assertThat(stopBy("SWAPDB 0 1")).contains("cannot apply SWAPDB '0'");
+    redis.close();
+
+    assertThat(redis.importing(1, ALL)).contains("belongs to another");
+    assertThat(redis.importing(3, part + " --finish")).contains("--finish --force");
+    redis.importing(3, part + " --start-over");
+    assertThat(redis.importing(0, part + " --finish --force")).contains("may lack changes");
+    assertThat(send(raftwood, "KEYS *")).isEqualTo("*1\r\n$4\r\nmine");
+    assertThat(send(raftwood, "SELECT 7", "MGET m other x"))
+        .isEqualTo("*3\r\n$1\r\n1\r\n$1\r\n1\r\n$-1");
+    assertThat(send(raftwood, "SELECT 7", "PEXPIRETIME m")).isEqualTo(":4000000000000");
+  }
+
+  @Test
+  void whatCannotBeFollowedIsRefused() throws IOException {
+    start(REDIS_7).send("ACL SETUSER default -psync");
+    assertThat(redis.importing(1, ALL))
+        .contains("forbids replication", "without --follow", "RDB file");
+    assertThat(redis.importing(1, ALL + " --finish")).contains("nothing to finish");
+    for (String wrong :
+        List.of(
+            "--finish", ALL + " --force", ALL + " --overwrite", ALL + " --finish --start-over")) {
+      redis.importing(2, wrong);
+    }
+    assertThat(directory.resolve("state.follow")).doesNotExist();
+    redis.send("ACL SETUSER default +psync", "SET '' v");
+    assertThat(redis.importing(1, ALL)).contains("left out cannot be followed", "name is empty");
+  }
+
+  private FollowedRedis start(String name) throws IOException {
+    redis = new FollowedRedis(name, cluster, directory);
+    return redis;
+  }
+
+  /** Returns when the snapshot is imported, and a change after it. */
+  private void follow(int exitCode, String options) throws IOException {
+    follower =
+        CompletableFuture.supplyAsync(() -> redis.importing(exitCode, options), FollowIT::inThread);
+    awaitApplied();
+    awaitApplied();
+  }
+
+  private static void inThread(Runnable task) {
+    Thread thread = new Thread(task, "follower");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void awaitApplied() throws IOException {
+    String mark = "mark" + marks++;
+    redis.send("SET " + mark + " 1");
+    Await.until(
+        "a change arrives",
+        LIMIT,
+        () -> {
+          assertThat(follower.getNow("")).isEmpty();
+          return send(raftwood, "EXISTS " + mark).equals(":1")
+              || send(raftwood, "SELECT 7", "EXISTS " + mark).equals(":1");
+        });
+  }
+
+  private String stopBy(String change) throws IOException {
+    redis.send(change);
+    return follower.join();
+  }
+
+  private void finishAndVerify() {
+    assertThat(redis.importing(0, ALL + " --finish --cross-group-writes"))
+        .contains("caught up", "finished");
+    assertThat(redis.importing(0, "--all-databases --verify")).contains("equal, 0 not");
+    assertThat(directory.resolve("state.follow")).doesNotExist();
+  }
+}

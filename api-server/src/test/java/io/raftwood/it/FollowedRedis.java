@@ -1,0 +1,85 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.cli.CliRun;
+import io.raftwood.fixtures.FreePorts;
+import io.raftwood.redis.machine.RedisServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A real Redis or Valkey, and the command lines that import from it. */
+final class FollowedRedis implements AutoCloseable {
+  static final String REDIS_7 = "redis-server";
+  static final String REDIS_8 = "redis8-server";
+  static final String VALKEY = "valkey-server";
+
+  final int port = FreePorts.take(1).get(0);
+  private final Cluster cluster;
+  private final Path state;
+  private final RedisServer server;
+
+  /** All servers with the same {@code directory} share the state of their imports. */
+  FollowedRedis(String name, Cluster cluster, Path directory) throws IOException {
+    Optional<Path> program =
+        name.equals(REDIS_7) ? RedisServer.program() : RedisServer.program(name);
+    assumeTrue(program.isPresent(), name + " is not installed");
+    this.cluster = cluster;
+    state = directory.resolve("state");
+    server =
+        RedisServer.start(
+            program.get(),
+            Files.createDirectory(directory.resolve("" + port)),
+            "--port",
+            "" + port,
+            "--repl-diskless-sync-delay",
+            "0",
+            "--repl-backlog-size",
+            "64mb");
+  }
+
+  /** Sends inline commands, none of which may fail, and returns the last reply. */
+  static String send(int port, String... lines) throws IOException {
+    String reply = "";
+    try (RespClient client = new RespClient(port)) {
+      for (String line : lines) {
+        reply = client.send(line + "\r\n").reply().strip();
+        assertThat(reply).as(line).doesNotStartWith("-");
+      }
+    }
+    return reply;
+  }
+
+  String send(String... lines) throws IOException {
+    return send(port, lines);
+  }
+
+  String[] arguments(String options) {
+    return Stream.concat(
+            Stream.of(
+                "import",
+                "redis://127.0.0.1:" + port,
+                "--state=" + state,
+                "-e",
+                CliProcess.endpoints(cluster)),
+            Stream.of(options.split(" ")))
+        .toArray(String[]::new);
+  }
+
+  /** Runs an import in this process, and returns what it has printed. */
+  String importing(int exitCode, String options) {
+    CliRun run = CliRun.of(arguments(options));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+    return run.out() + run.err();
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}
