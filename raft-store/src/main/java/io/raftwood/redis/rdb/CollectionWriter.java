@@ -23,7 +23,8 @@ final class CollectionWriter implements ValueWriter {
     count++;
     RdbOutput out =
         new RdbOutput(spool).string(type == ObjectType.LIST ? element.value() : element.name());
-    long expiry = element.expiryMillis();
+    // An import of lines or from a running Valkey may have stored a later time.
+    long expiry = Math.min(element.expiryMillis(), ValueSink.FIELD_EXPIRY_MAX);
     if (type == ObjectType.SORTED_SET) {
       out.little(Double.doubleToLongBits(ScoreValue.score(element.value())));
     } else if (type == ObjectType.HASH) {

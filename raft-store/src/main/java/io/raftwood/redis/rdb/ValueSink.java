@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 final class ValueSink {
   /** Valkey allows later ones, which Redis would not load from an export. */
-  private static final long FIELD_EXPIRY_MAX = (1L << 48) - 1;
+  static final long FIELD_EXPIRY_MAX = (1L << 48) - 1;
 
   private final Consumer<RdbElement> consumer;
   private Optional<String> refusal = Optional.empty();

@@ -66,6 +66,13 @@ class RdbTest {
   }
 
   @Test
+  void anImportedFieldExpiryIsCappedAtWhatRedisLoads() {
+    RdbElement field = new RdbElement(Bytes.utf8("f"), Bytes.EMPTY, Long.MAX_VALUE);
+    Bytes dump = DumpPayload.ofObject(ObjectType.HASH, sink -> sink.accept(field));
+    assertThat(dump.slice(1, 9)).isEqualTo(Bytes.fromHex("ffffffffffff0000"));
+  }
+
+  @Test
   void aRefusedValueLeavesTheOldOne() {
     redis.call("SET", "k", "old");
     for (String hex :
