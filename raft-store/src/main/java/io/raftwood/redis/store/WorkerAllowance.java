@@ -59,7 +59,9 @@ final class WorkerAllowance {
 
   /** Whether {@code command} takes jobs: a pop, move or claim. */
   static boolean takesJobs(RedisCommand command) {
-    return command.has(CommandFlag.ALLOWED_WHEN_FULL) && command.has(CommandFlag.RETURNS_DATA);
+    return command.has(CommandFlag.ALLOWED_WHEN_FULL)
+        && command.has(CommandFlag.RETURNS_DATA)
+        && !name(command).equals("hgetdel");
   }
 
   /** Notes the reply to a command that {@link #takesJobs}. */
@@ -106,6 +108,7 @@ final class WorkerAllowance {
     return !call.writes()
         || call.has(CommandFlag.ALLOWED_WHEN_FULL)
         || RECORDING.contains(plain.getClass())
+        || Draining.records(name(call)) && !pushes(call)
         || plain instanceof RedisWrite write
             && RedisWriteCodec.removes(RedisWriteCodec.encode(write));
   }

@@ -135,6 +135,27 @@ class FullDiskWorkersTest {
     assertThat(multi(0, "sadd queues queue", call)).isEqualTo(OOM);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "hsetex h ex 9 fields 1 f v",
+        "hexpire h 9 fields 1 f",
+        "hgetex h ex 9 fields 1 f",
+        "set lock a ifne b px 9"
+      })
+  void aWorkerMayWriteExpiringFieldsAndLocks(String call) {
+    assertThat(call(0, call)).isEqualTo(OOM);
+    call(0, "rpop queue");
+    assertThat(call(0, call)).isNotEqualTo(OOM).isNotInstanceOf(RedisReply.Error.class);
+  }
+
+  @Test
+  void aDeletedFieldIsNoJob() {
+    redis.call("hset", "h", "f", "v");
+    assertThat(call(0, "hgetdel h fields 1 f")).isInstanceOf(RedisReply.Array.class);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+  }
+
   @Test
   void aJobMayGoBackToItsQueue() {
     call(0, "rpop queue");

@@ -21,14 +21,6 @@ final class FullDiskScript {
           "lpop rpop lmpop lmove rpoplpush lrem zrem zpopmin zpopmax zmpop xreadgroup xack"
               .split(" "));
 
-  /** Commands that store no more than their arguments. */
-  private static final Set<String> RECORDING =
-      Set.of(
-          ("set setex psetex setnx incr incrby decr decrby hset hmset hsetnx hincrby sadd zadd"
-                  + " zincrby lpush rpush xadd expire pexpire expireat pexpireat persist"
-                  + " hsetex hexpire hpexpire hexpireat hpexpireat hpersist")
-              .split(" "));
-
   private final CommandContext context;
   private boolean tookJob;
   private long bytes;
@@ -45,7 +37,7 @@ final class FullDiskScript {
     String name = spec.form().name();
     bytes += arguments.stream().mapToLong(Bytes::length).sum();
     return bytes <= BYTES_MAX
-        && (tookJob ? RECORDING.contains(name) : name.equals("set") && renews(arguments));
+        && (tookJob ? Draining.records(name) : name.equals("set") && renews(arguments));
   }
 
   private boolean renews(List<Bytes> set) {
