@@ -15,9 +15,7 @@ public enum CommandFlag {
    * With {@link #RETURNS_DATA}: the reply may have 8 MiB, like the reply to a large transaction.
    */
   LONG_REPLY,
-  /**
-   * A write that replies with a number for each argument. With very many it {@link #RETURNS_DATA}.
-   */
+  /** A write that replies with a number for each argument. */
   NUMBER_PER_ARGUMENT,
   /** A write that is sent as a read if it has only one key, and so no destination. */
   OPTIONAL_DESTINATION,

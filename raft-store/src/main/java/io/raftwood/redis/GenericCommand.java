@@ -33,7 +33,12 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   @Override
   public boolean repliesWithValue() {
-    return has(CommandFlag.RETURNS_DATA)
+    return has(CommandFlag.RETURNS_DATA);
+  }
+
+  @Override
+  public boolean mayExceedPlainResult() {
+    return repliesWithValue()
         || has(CommandFlag.NUMBER_PER_ARGUMENT)
             && invocation.arguments().size() > PLAIN_NUMBERS_MAX;
   }

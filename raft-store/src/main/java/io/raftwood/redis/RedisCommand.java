@@ -25,6 +25,11 @@ public sealed interface RedisCommand
     return false;
   }
 
+  /** Whether it is a write whose reply may be too long for the result of a single command. */
+  default boolean mayExceedPlainResult() {
+    return repliesWithValue();
+  }
+
   /** Whether a large value can yield a small reply, so that reply limits do not bound the work. */
   default boolean readsMoreThanItReplies() {
     return this instanceof RedisRead.GetRange

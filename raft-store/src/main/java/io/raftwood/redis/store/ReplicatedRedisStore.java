@@ -371,12 +371,12 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   private CompletableFuture<Replicated<RedisReply>> write(
       RoutingKey key, Step step, RedisCommand command, RequestOptions options) {
-    if (!command.repliesWithValue()) {
+    if (!command.mayExceedPlainResult()) {
       return client
           .write(key, RedisCommand.FAMILY, step.payload(), options)
           .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
     }
-    // A value may be longer than the result of a command; a transaction is undone if it is.
+    // A transaction allows a longer reply, and is undone if the reply exceeds that limit too.
     Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
     return send(key, alone, options, result -> TransactionSteps.reply(alone, result));
   }
