@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Client-side caching at the port. The writer tracks too, so the reply to its write follows the
@@ -97,11 +98,12 @@ class TrackingPortTest {
     assertThat(told(client)).isEqualTo(invalidations("k"));
   }
 
-  @Test
-  void aFlushInvalidates() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"FLUSHDB", "EVAL \"return redis.call('flushdb')\" 0"})
+  void aFlushInvalidates(String flush) throws IOException {
     ask(writer, "SELECT 3; HSET k f 1");
     ask(client, "SELECT 3; CLIENT TRACKING ON; HGET k f");
-    assertThat(ask(writer, "FLUSHDB")).isEqualTo(OK);
+    assertThat(ask(writer, flush)).isEqualTo(OK);
     assertThat(client.reply()).isEqualTo(invalidations("k"));
   }
 

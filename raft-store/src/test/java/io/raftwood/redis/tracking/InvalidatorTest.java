@@ -2,14 +2,24 @@ package io.raftwood.redis.tracking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.backup.RestoreCommand;
+import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryEvents;
 import io.raftwood.fixtures.InMemoryShards;
+import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.tracking.TrackingTable.FlushReason;
 import io.raftwood.watch.EventFeed;
 import io.raftwood.watch.NodeChanges;
@@ -18,6 +28,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tracking over the real feed of groups in memory. */
 class InvalidatorTest {
@@ -56,6 +68,24 @@ class InvalidatorTest {
     shards.call(0, "set", "a", "v", "xx");
     assertThat(awaitWrites(node).join()).isTrue();
     assertThat(table.poll(client)).isEqualTo(new TrackingTable.Invalidations(false, List.of()));
+  }
+
+  /** A restore begins with a jump of the revision, and its items keep their older ones. */
+  @ParameterizedTest
+  @EnumSource(RestoreRule.class)
+  void restoresAndImportsInvalidate(RestoreRule rule) {
+    Invalidator node = start(EventFeed.of(events), LIMIT);
+    Bytes id = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
+    shards.apply(0, Command.of(RestoreCommand.FAMILY, new RestoreCommand.Begin(id).encode()));
+    shards.apply(0, new KernelCommand.Raise(1_000, 0).toCommand());
+    Bytes value = Bytes.utf8("v");
+    Bytes string = new RecordItem(RecordId.key(KEYS.get(0)), 1, 9, 0, value).encode();
+    Bytes field = new ElementItem(ObjectType.HASH, KEYS.get(1), 7, 9, 0, value, value).encode();
+    List<Bytes> items = List.of(string, new DatabaseItem(3, field).encode());
+    RestoreCommand put = new RestoreCommand.Put(id, rule, KvCommand.FAMILY, items);
+    shards.apply(0, Command.of(RestoreCommand.FAMILY, put.encode()));
+    assertThat(awaitWrites(node).join()).isTrue();
+    assertThat(table.poll(client)).isEqualTo(new TrackingTable.Invalidations(false, KEYS));
   }
 
   @Test
