@@ -163,7 +163,7 @@ public final class RedisEndpoint {
     TrackingCommands tracking =
         new TrackingCommands(
             invalidator, view, clients::find, shared.settings().timeouts().request());
-    own.add(ClientCommands.command(clients::sessions, clients::kill, tracking));
+    own.add(ClientCommands.command(clients::sessions, clients::kill, tracking, shared.replies()));
     KeyspaceInfo.Sections info =
         new InfoCommand(
                 settings.version(),

@@ -16,6 +16,7 @@ import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,44 @@ class RedisAccessTest {
       assertThat(client.ask("CLIENT", "LIST")).contains("user=default");
       assertThat(client.ask("RESET")).isEqualTo("+RESET\r\n");
       assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
+    }
+  }
+
+  @Test
+  void aConnectionThatHasNotLoggedInIsNotTheDefaultUsers() throws IOException {
+    server.http.user("root", "pr", Role.ADMIN);
+    server.http.user("default", "pd", Role.READ);
+    try (RespClient client = server.connect();
+        RespClient other = server.connect()) {
+      client.ask("AUTH", "pd");
+      other.ask("AUTH", "anna", "pa");
+      String id = other.ask("CLIENT", "ID").substring(1).strip();
+      other.ask("RESET");
+      assertThat(client.ask("CLIENT", "LIST")).containsOnlyOnce(" user=");
+      assertThat(client.ask("CLIENT", "TRACKING", "ON", "REDIRECT", id))
+          .startsWith("-ERR REDIRECT");
+      other.ask("AUTH", "pd");
+      assertThat(client.ask("CLIENT", "LIST")).contains("id=" + id + " ");
+    }
+  }
+
+  @Test
+  void onlyAnAdminGetsALongListOfClientsWhileRepliesHaveNoMemory() throws IOException {
+    List<RespClient> clients = new ArrayList<>();
+    try {
+      while (clients.size() < 16) {
+        clients.add(0, server.connect());
+        clients.get(0).ask("HELLO", "2", "AUTH", "anna", "pa", "SETNAME", "n".repeat(1024));
+      }
+      ByteBudget replies = server.http.shared().replies();
+      replies.acquire(replies.limit());
+      assertThat(clients.get(0).ask("CLIENT", "LIST")).startsWith("-TRYAGAIN overloaded");
+      clients.get(0).ask("AUTH", "pd");
+      assertThat(clients.get(0).ask("CLIENT", "LIST")).contains("user=anna");
+    } finally {
+      for (RespClient client : clients) {
+        client.close();
+      }
     }
   }
 

@@ -5,8 +5,10 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code CLIENT}: names, lists, kills and unblocks connections. */
@@ -29,15 +30,20 @@ public final class ClientCommands {
   private static final int NAME_BYTES_MAX = 1024;
 
   private final Supplier<Collection<Session>> sessions;
+  private final ByteBudget replies;
 
-  private ClientCommands(Supplier<Collection<Session>> sessions) {
+  private ClientCommands(Supplier<Collection<Session>> sessions, ByteBudget replies) {
     this.sessions = sessions;
+    this.replies = replies;
   }
 
   /** The command; {@code sessions} are all connections of this node, {@code close} ends one. */
   public static LocalCommand command(
-      Supplier<Collection<Session>> sessions, Consumer<Session> close, TrackingCommands tracking) {
-    ClientCommands commands = new ClientCommands(sessions);
+      Supplier<Collection<Session>> sessions,
+      Consumer<Session> close,
+      TrackingCommands tracking,
+      ByteBudget replies) {
+    ClientCommands commands = new ClientCommands(sessions, replies);
     Stream<LocalCommand> more =
         Stream.of(
             LocalCommand.of("client|info", 2, ClientCommands::info),
@@ -119,14 +125,18 @@ public final class ClientCommands {
     if (!all && (session.user().isUndecided() || session.user().isReadOnly())) {
       throw Refusals.forbidden(session.user(), "client|list");
     }
-    String lines =
+    List<String> lines =
         sessions.get().stream()
-            .filter(each -> all || each.userName().equals(session.userName()))
+            .filter(each -> all || each.hasUserOf(session))
             .filter(listed(arguments.subList(2, arguments.size())))
             .sorted(Comparator.comparingLong(Session::id))
             .map(each -> each.info().line() + "\n")
-            .collect(Collectors.joining());
-    return out -> out.text(lines);
+            .toList();
+    // An admin needs the list most when memory is short.
+    if (!all) {
+      OutputBufferAccount.requireCapacity(lines.stream().mapToLong(String::length).sum(), replies);
+    }
+    return out -> out.text(String.join("", lines));
   }
 
   /** {@code [TYPE type | ID id ...]}. */

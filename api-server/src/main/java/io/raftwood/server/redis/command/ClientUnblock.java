@@ -42,7 +42,7 @@ record ClientUnblock(Supplier<Collection<Session>> sessions) implements LocalCom
 
   private static boolean mayUnblock(Session session, Session other) {
     return session.user().may(Role.ADMIN)
-        || !session.user().isReadOnly() && other.userName().equals(session.userName());
+        || !session.user().isReadOnly() && other.hasUserOf(session);
   }
 
   private static RedisReply reply(Bytes reason) {

@@ -107,8 +107,7 @@ public record TrackingCommands(
         ? session
         : sessions
             .apply(id)
-            .filter(
-                other -> !other.node().sentinel() && other.userName().equals(session.userName()))
+            .filter(other -> !other.node().sentinel() && other.hasUserOf(session))
             .orElseThrow(
                 () ->
                     LocalCommand.refused(

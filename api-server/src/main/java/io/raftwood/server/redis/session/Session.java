@@ -206,6 +206,11 @@ public final class Session {
     return noted.isEmpty() ? DEFAULT_USER : noted;
   }
 
+  /** Unlike {@link #userName}, this tells the user "default" from a client that has no user. */
+  public boolean hasUserOf(Session other) {
+    return info.userName.equals(other.info.userName);
+  }
+
   public ClientInfo info() {
     return info;
   }
