@@ -11,7 +11,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -34,6 +36,13 @@ final class RdbFile implements AutoCloseable {
   private final Spool copy;
 
   private final SortedMap<Integer, Long> databases = new TreeMap<>();
+
+  /** The databases of the keys that {@link #open} has read. */
+  private final Set<Integer> passed = new HashSet<>();
+
+  /** Redis writes one database after the other, so one reader usually serves them all. */
+  private Optional<RdbReader> open = Optional.empty();
+
   private long checksum;
   private long functions;
 
@@ -62,6 +71,7 @@ final class RdbFile implements AutoCloseable {
           functions = reader.functions();
         },
         "nothing was imported");
+    rewind();
   }
 
   private void copy(InputStream in) throws IOException {
@@ -74,11 +84,15 @@ final class RdbFile implements AutoCloseable {
 
   /** Gives each key of {@code database} to {@code action}, which may read its value. */
   void forEachKey(int database, BiConsumer<RdbKey, RdbReader> action) {
+    if (passed.contains(database)) {
+      rewind();
+    }
     read(
         reader -> {
           for (long left = databases.getOrDefault(database, 0L); left > 0; ) {
             RdbKey key =
                 reader.next().orElseThrow(() -> new MalformedBytesException("keys are missing"));
+            passed.add(Math.min(DATABASE_MAX, key.database()));
             if (key.database() == database) {
               action.accept(key, reader);
               left--;
@@ -89,15 +103,20 @@ final class RdbFile implements AutoCloseable {
   }
 
   private void read(Consumer<RdbReader> task, String outcome) {
-    try (RdbReader reader = new RdbReader(fromStart(), spoolDirectory)) {
-      try {
-        task.accept(reader);
-      } catch (MalformedBytesException e) {
-        throw unreadable(reader.offset(), e.getMessage(), outcome);
+    try {
+      if (open.isEmpty()) {
+        open = Optional.of(new RdbReader(fromStart(), spoolDirectory));
       }
+      task.accept(open.get());
     } catch (MalformedBytesException | IOException e) {
-      throw unreadable(0, e.getMessage(), outcome);
+      throw unreadable(open.map(RdbReader::offset).orElse(0L), e.getMessage(), outcome);
     }
+  }
+
+  private void rewind() {
+    open.ifPresent(RdbReader::close);
+    open = Optional.empty();
+    passed.clear();
   }
 
   private InputStream fromStart() throws IOException {
@@ -127,6 +146,7 @@ final class RdbFile implements AutoCloseable {
 
   @Override
   public void close() {
+    rewind();
     copy.close();
   }
 }
