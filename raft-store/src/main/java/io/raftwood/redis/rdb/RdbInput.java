@@ -35,7 +35,8 @@ final class RdbInput {
   /**
    * An input of {@code size} bytes, or {@link Long#MAX_VALUE} if that is unknown.
    *
-   * @param expansions is told the length of each compressed string before that is expanded
+   * @param expansions is told the length of each compressed string before that is expanded, and
+   *     what readers {@link #keep}
    */
   RdbInput(Source source, long size, LongConsumer expansions) {
     this.source = source;
@@ -54,6 +55,11 @@ final class RdbInput {
     if (!holds) {
       throw new MalformedBytesException(otherwise);
     }
+  }
+
+  /** Reports {@code bytes} that a reader is about to hold back. */
+  void keep(int bytes) {
+    expansions.accept(bytes);
   }
 
   long offset() {

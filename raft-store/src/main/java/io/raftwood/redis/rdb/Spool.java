@@ -83,6 +83,22 @@ public final class Spool extends OutputStream {
     }
   }
 
+  /** Replaces eight bytes, which were written by one call, by a big-endian number. */
+  void overwrite(long offset, long number) {
+    if (offset >= fileBytes) {
+      tail.putLong((int) (offset - fileBytes), number);
+      return;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).putLong(0, number);
+    try {
+      while (bytes.hasRemaining()) {
+        file.orElseThrow().write(bytes, offset + bytes.position());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** The bytes from {@code start} on. */
   public InputStream stream(long start) {
     return new InputStream() {

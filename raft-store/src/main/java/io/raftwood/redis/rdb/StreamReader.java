@@ -13,8 +13,8 @@ import java.util.Optional;
 final class StreamReader {
   private static final int ID_BYTES = 16;
 
-  /** An ID, the time of delivery and the number of deliveries. */
-  private static final int PENDING_BYTES = ID_BYTES + 2 * Long.BYTES;
+  /** An ID, the offset of its consumer's name or 0, the time of delivery and the deliveries. */
+  private static final int PENDING_BYTES = ID_BYTES + 3 * Long.BYTES;
 
   private static final String DAMAGED = "a stream is damaged";
 
@@ -22,10 +22,10 @@ final class StreamReader {
   private final int encoding;
   private final ValueSink sink;
 
-  /** The current group's pending entries by ID. Their consumers follow only after them all. */
+  /** The current group's pending entries by ID, and then the names of its consumers. */
   private final Spool pending;
 
-  private long unassigned;
+  private long pendingCount;
   private long length;
   private StreamId lastId = StreamId.MIN;
 
@@ -135,14 +135,18 @@ final class StreamReader {
     long read = encoding >= RdbCodes.STREAM_COUNTERS ? in.number() : StreamPart.UNKNOWN;
     sink.add(new StreamPart.Group(group, delivered, Math.max(StreamPart.UNKNOWN, read)));
     RdbOutput out = new RdbOutput(pending);
-    in.repeat(() -> out.raw(rawId(in).bytes()).little(time()).little(in.length()));
-    unassigned = pending.size() / PENDING_BYTES;
+    in.repeat(
+        () -> {
+          in.keep(PENDING_BYTES);
+          out.raw(rawId(in).bytes()).little(0).little(time()).little(in.length());
+        });
+    pendingCount = pending.size() / PENDING_BYTES;
     in.repeat(() -> consumer(group));
     if (encoding >= RdbCodes.STREAM_RELEASED) {
       // Entries that XNACK has released have no consumer; Redis shows an empty name.
-      in.repeat(() -> assign(group, Bytes.EMPTY));
+      assignTo(Bytes.EMPTY);
     }
-    RdbInput.require(unassigned == 0, DAMAGED);
+    addPending(group);
     pending.close();
   }
 
@@ -154,23 +158,41 @@ final class StreamReader {
     Bytes name = name();
     sink.add(new StreamPart.Consumer(group, name, time()));
     in.skip(encoding >= RdbCodes.STREAM_ACTIVE_TIMES ? Long.BYTES : 0);
-    in.repeat(() -> assign(group, name));
+    assignTo(name);
   }
 
-  private void assign(Bytes group, Bytes consumer) {
-    StreamId id = rawId(in);
+  private void assignTo(Bytes consumer) {
+    long owner = pending.size();
+    in.keep(Long.BYTES + consumer.length());
+    new RdbOutput(pending).little(consumer.length()).raw(consumer);
+    in.repeat(() -> pending.overwrite(findUnassigned(rawId(in)) + ID_BYTES, owner));
+  }
+
+  /** In the order of their IDs: in any other, the store has to search for the place of each. */
+  private void addPending(Bytes group) {
+    RdbInput entries = pending.input(0, pendingCount * PENDING_BYTES);
+    while (entries.remaining() > 0) {
+      StreamId id = rawId(entries);
+      long owner = entries.big(Long.BYTES);
+      RdbInput.require(owner != 0, DAMAGED);
+      int bytes = (int) pending.input(owner, Long.BYTES).little(Long.BYTES);
+      Bytes consumer = pending.input(owner + Long.BYTES, bytes).bytes(bytes, bytes).orElseThrow();
+      sink.add(
+          new StreamPart.Pending(
+              group, id, consumer, entries.little(Long.BYTES), entries.little(Long.BYTES)));
+    }
+  }
+
+  private long findUnassigned(StreamId id) {
     long low = 0;
-    long high = pending.size() / PENDING_BYTES;
+    long high = pendingCount;
     while (low < high) {
       long middle = (low + high) / 2;
       RdbInput found = pending.input(middle * PENDING_BYTES, PENDING_BYTES);
       int order = rawId(found).compareTo(id);
       if (order == 0) {
-        unassigned--;
-        sink.add(
-            new StreamPart.Pending(
-                group, id, consumer, found.little(Long.BYTES), found.little(Long.BYTES)));
-        return;
+        RdbInput.require(found.big(Long.BYTES) == 0, DAMAGED);
+        return middle * PENDING_BYTES;
       } else if (order < 0) {
         low = middle + 1;
       } else {

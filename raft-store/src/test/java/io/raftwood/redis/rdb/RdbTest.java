@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.Seeds;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.machine.CommandTable;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -102,7 +107,7 @@ class RdbTest {
   }
 
   @Test
-  void aStreamBeyondTheMemoryOfSpoolsIsWrittenAndRead(@TempDir Path directory) {
+  void aStreamBeyondTheMemoryOfSpoolsIsReadInItsOrder(@TempDir Path directory) {
     Bytes group = Bytes.of('g');
     List<StreamPart> parts =
         new ArrayList<>(
@@ -125,15 +130,42 @@ class RdbTest {
       writer.finish(false);
     }
 
-    Set<StreamPart> read = new HashSet<>();
+    List<StreamPart> read = new ArrayList<>();
     try (RdbReader reader =
         new RdbReader(new ByteArrayInputStream(file.toByteArray()), directory)) {
       assertThat(reader.next()).contains(key);
       reader.readValue(element -> read.add(StreamPart.decode(element.name(), element.value())));
       assertThat(reader.next()).isEmpty();
     }
-    assertThat(read).isEqualTo(new HashSet<>(parts));
+    assertThat(read).isEqualTo(parts);
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aPendingEntryHasExactlyOneConsumer() {
+    String first = "00".repeat(15) + "01";
+    String second = "00".repeat(15) + "02";
+    String time = "00".repeat(8);
+    String group = "0f 00 00 0002 01 0167 0002 02" + first + time + "01" + second + time + "01";
+    for (String id : List.of(first, second)) {
+      String hex = group + "02 0161" + time + "01" + first + "0162" + time + "01" + id;
+      Bytes file = RdbSamples.file(new RdbSamples.Sample(9, hex, "", ""));
+      assertThat(RdbFuzzTarget.accepts(file.unsafeArray())).isEqualTo(id.equals(second));
+    }
+  }
+
+  @Test
+  void dumpPaysForItsChecksumAndForTheFieldsOfAStream() {
+    redis.call("SET", "string", "v".repeat(900_000));
+    redis.call(("XADD stream *" + " a b".repeat(StreamPart.FIELDS_MAX)).split(" "));
+    for (String key : List.of("string", "stream")) {
+      List<Bytes> request = List.of(Bytes.utf8("dump"), Bytes.utf8(key));
+      GenericCommand dump = (GenericCommand) CommandTable.parse("dump", request, 0).orElseThrow();
+      assertThat(
+              redis.execute(dump.inMode(Invocation.Mode.BRIEF), TestOptions.INLINE).join().value())
+          .isEqualTo(RedisErrors.LONG);
+      assertThat(redis.call(request)).isInstanceOf(RedisReply.Bulk.class);
+    }
   }
 
   private static String shown(RedisReply reply) {

@@ -32,8 +32,14 @@ public final class RestoreFuzzTarget {
   }
 
   static boolean accepts(byte[] input) {
-    InMemoryRedis redis = new InMemoryRedis();
     Bytes payload = RdbSamples.payload(Bytes.wrap(input).slice(1), input[0] & 0xff);
+    try {
+      DumpPayload.decode(payload, bytes -> {});
+    } catch (RedisSyntaxException e) {
+      // Most inputs end here, and need no store.
+      return false;
+    }
+    InMemoryRedis redis = new InMemoryRedis();
     boolean accepted = restore(redis, payload).equals(RedisReply.OK);
     if (redis.call("DUMP", "k") instanceof RedisReply.Bulk dump) {
       assertThat(accepted).isTrue();

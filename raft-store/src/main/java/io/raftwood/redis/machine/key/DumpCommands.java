@@ -6,6 +6,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredKey;
@@ -50,6 +51,9 @@ public final class DumpCommands {
   /** A payload passes through two growing buffers. */
   private static final long DUMP_COPIES = 4;
 
+  /** Encoding an element, or a string of a stream's entry. Each byte costs one more step. */
+  private static final long STEPS_PER_STRING = 16;
+
   private static final RedisReply.Error BUSY =
       new RedisReply.Error("BUSYKEY", "Target key name already exists.");
   private static final RedisReply.Error TOO_LARGE =
@@ -70,24 +74,34 @@ public final class DumpCommands {
     }
     if (found.key().isPresent()) {
       MemoryMeter.useValue(found.key().get().length());
+      context.account().steps(found.key().get().length());
       return new RedisReply.Bulk(DumpPayload.ofString(found.key().get().value()));
     }
     FoundObject object = found.object().orElseThrow();
     WorkLimit limit = WorkLimit.whole(context.found().context()).refusing(TOO_LARGE);
     Consumer<RdbElement> charge =
         element -> {
+          context.account().steps(STEPS_PER_STRING + element.length());
           MemoryMeter.use(DUMP_COPIES * element.length());
           context.account().memory().holdForCall(DUMP_COPIES * element.length());
           limit.take(element.name().concat(element.value()));
         };
     return new RedisReply.Bulk(
-        DumpPayload.ofObject(object.type(), writer -> forEach(object, charge.andThen(writer))));
+        DumpPayload.ofObject(
+            object.type(), writer -> forEach(context, object, charge.andThen(writer))));
   }
 
-  private static void forEach(FoundObject object, Consumer<RdbElement> action) {
+  private static void forEach(
+      CommandContext context, FoundObject object, Consumer<RdbElement> action) {
     if (object.type() == ObjectType.STREAM) {
       StreamArchive.forEach(
-          object, part -> action.accept(new RdbElement(part.place().encode(), part.value())));
+          object,
+          part -> {
+            if (part instanceof StreamPart.Entry entry) {
+              context.account().steps(STEPS_PER_STRING * entry.fields().size());
+            }
+            action.accept(new RdbElement(part.place().encode(), part.value()));
+          });
       return;
     }
     try (Elements all = object.all()) {
