@@ -175,7 +175,7 @@ final class NodeRedis {
                 .map(NodeHealth::node)
                 .filter(name -> !failover.election.isStopping(name))
                 .collect(Collectors.toSet()),
-        node.machines.expiredKeys()::sum,
+        node.machines.expired(),
         node.levels::likelyLevel);
   }
 

@@ -136,9 +136,9 @@ public final class RedisEndpoint {
             () -> node.ready().getAsBoolean() && !shared.isLeaving(),
             node.cutOff(),
             node.heard(),
-            node.expiredKeys(),
+            node.expired(),
             node.level());
-    RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expiredKeys());
+    RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expired());
     this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
     RedisStore restoring = new RestoringStore(store, shared.longReads(), memory);
     RedisStore patient =

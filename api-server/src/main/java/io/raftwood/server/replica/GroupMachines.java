@@ -5,6 +5,7 @@ import io.raftwood.backup.RestoreMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
@@ -23,7 +24,6 @@ import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -31,13 +31,13 @@ import java.util.function.Predicate;
  * The factory of a group's state machines and of its leader's housekeepers.
  *
  * @param trees counts tree operations
- * @param expiredKeys counts the expired keys that are purged
+ * @param expired counts the expired keys and fields that are purged
  * @param isGone whether a node's subscriptions are to be dropped
  * @param redis makes the Redis state machine of a group
  */
 public record GroupMachines(
     TreeMetrics trees,
-    LongAdder expiredKeys,
+    ExpiryCounts expired,
     Predicate<Holder> isGone,
     Function<String, RedisMachine> redis) {
   /** The backup formats of the data in data groups. */
@@ -45,9 +45,9 @@ public record GroupMachines(
 
   private static final List<RowSweep> TRIMS = List.of(RedisMachine.TRIM, TreeMachine.TRIM);
 
-  /** With a new count of expired keys. */
+  /** With new counts of expiries. */
   public GroupMachines(TreeMetrics trees, Predicate<Holder> isGone) {
-    this(trees, new LongAdder(), isGone, group -> new RedisMachine());
+    this(trees, new ExpiryCounts(), isGone, group -> new RedisMachine());
   }
 
   /**
@@ -57,7 +57,7 @@ public record GroupMachines(
   public GroupMachines counting(Crossings crossings, Predicate<String> leads) {
     return new GroupMachines(
         trees,
-        expiredKeys,
+        expired,
         isGone,
         group ->
             new RedisMachine(
@@ -66,14 +66,15 @@ public record GroupMachines(
                     crossings.count(name, span);
                   }
                 },
-                crossings::count));
+                crossings::count,
+                expired));
   }
 
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of(new ClusterMachine(), new GuardMachine())
         : List.of(
-            new KvMachine(expiredKeys::increment),
+            new KvMachine(expired),
             redis.apply(group),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
@@ -68,7 +69,12 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 new RedisEndpoint.Pushes(
                     new InMemoryRedis().newPubSub("n1"), new InMemoryRedis().newInvalidator()),
                 new FakeRedisStore()::bundle,
-                new NodeView(() -> true, () -> false, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
+                new NodeView(
+                    () -> true,
+                    () -> false,
+                    Set::of,
+                    new ExpiryCounts(),
+                    () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())
             .context();
     inputs = new FuzzInput(forms());

@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.settings.HttpSettings;
@@ -22,14 +23,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
 public final class TestRedis implements AutoCloseable {
   final FakeRedisStore store = new FakeRedisStore();
   public final TestServer http;
   public final PrometheusRegistry registry = new PrometheusRegistry();
-  final LongAdder expiredKeys = new LongAdder();
+  final ExpiryCounts expired = new ExpiryCounts();
   final AtomicLong nanos = new AtomicLong();
   final MasterElection election = new MasterElection("n1", Duration.ofSeconds(3), nanos::get);
   private final RedisEndpoint endpoint;
@@ -80,7 +80,7 @@ public final class TestRedis implements AutoCloseable {
             real.orElse(store),
             new RedisEndpoint.Pushes(data.newPubSub("n1"), data.newInvalidator()),
             store::bundle,
-            new NodeView(() -> ready, () -> cutOff, () -> heard, expiredKeys::sum, () -> level),
+            new NodeView(() -> ready, () -> cutOff, () -> heard, expired, () -> level),
             registry);
     http.serveRedis(new RedisGateway(endpoint));
     endpoint.start(new SentinelPort(election, "mymaster"));

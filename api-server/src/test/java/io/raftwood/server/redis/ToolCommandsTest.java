@@ -48,7 +48,8 @@ class ToolCommandsTest {
         RespClient client = server.connect()) {
       int input = "INFO\r\n".length();
       int output = 0;
-      server.expiredKeys.add(7);
+      server.expired.keys().add(7);
+      server.expired.fields().add(9);
       for (String request : requests) {
         input += request.length() + 2;
         output += ask(client, request).length();
@@ -60,6 +61,7 @@ class ToolCommandsTest {
               "total_net_input_bytes:" + input,
               "total_net_output_bytes:" + output,
               "expired_keys:7",
+              "expired_subkeys:9",
               "keyspace_hits:2",
               "keyspace_misses:3",
               "total_error_replies:3",

@@ -1,6 +1,7 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvLimits;
@@ -27,14 +28,14 @@ import java.util.Optional;
  * exactly one row in the expiry index, and no other rows are there.
  */
 public final class KvMachine implements TransactionalMachine {
-  private final Runnable expired;
+  private final ExpiryCounts expired;
 
   public KvMachine() {
-    this(() -> {});
+    this(new ExpiryCounts());
   }
 
-  /** A machine that runs {@code expired} for each expired key or object that it purges. */
-  public KvMachine(Runnable expired) {
+  /** A machine that counts in {@code expired} what it purges. */
+  public KvMachine(ExpiryCounts expired) {
     this.expired = expired;
   }
 
@@ -45,8 +46,11 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
-    return KvResultCodec.encode(
-        KvCommandCodec.decode(command).dispatch(new RecordWriter(context, expired)));
+    KvResult result =
+        KvCommandCodec.decode(command)
+            .dispatch(new RecordWriter(context, expired.keys()::increment));
+    expired.fields().add(context.budget().drainExpiredFields());
+    return KvResultCodec.encode(result);
   }
 
   @Override

@@ -210,8 +210,10 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
 
   private boolean purgeObject(StoredObject object, PurgeBudget budget) {
     if (object.found().isEmpty()) {
+      if (!object.endsByFields()) {
+        expired.run();
+      }
       object.dropForGood();
-      expired.run();
       budget.take(0);
       return true;
     }

@@ -27,7 +27,7 @@ final class StoredHash {
   /** Whether the field that expires last may have lost its expiry. */
   private boolean latestRemoved;
 
-  private boolean expiredRemoved;
+  private long expiredRemoved;
 
   StoredHash(ApplyContext context, StoredObject object, BranchBuffer branches) {
     this.context = context;
@@ -53,7 +53,7 @@ final class StoredHash {
     if (old.isEmpty()) {
       object.change(head().plus(1), 0);
     }
-    expiredRemoved |= old.isPresent() && isNew;
+    expiredRemoved += old.isPresent() && isNew ? 1 : 0;
     Bytes before = old.orElse(Bytes.EMPTY);
     long serial =
         serial(isNew ? 0 : FieldRow.serial(before), Math.max(field.length(), value.length()));
@@ -127,12 +127,12 @@ final class StoredHash {
         // The batch keeps the key.
         context.budget().take(key.length());
         delete(key, field, earliest);
-        expiredRemoved = true;
+        expiredRemoved++;
       }
     }
     HashDetail detail = HashDetail.of(head());
     change(detail.between(earliest, detail.latest()), 0);
-    return expiredRemoved;
+    return expiredRemoved > 0;
   }
 
   /** Completes the head before it is saved; returns whether only expired fields are left. */
@@ -142,11 +142,12 @@ final class StoredHash {
       change(detail.between(detail.earliest(), expiries(detail).last(batch)), 0);
     }
     boolean ended = detail.expiring() > 0 && !head().liveAt(context.clockMillis());
-    if (expiredRemoved || ended) {
+    if (expiredRemoved > 0 || ended) {
+      context.budget().noteExpiredFields(expiredRemoved + (ended ? detail.expiring() : 0));
       object.report(EventName.HEXPIRED);
     }
     latestRemoved = false;
-    expiredRemoved = false;
+    expiredRemoved = 0;
     return ended;
   }
 

@@ -331,9 +331,15 @@ public final class StoredObject {
     present = Optional.empty();
   }
 
+  /** Whether it is a hash whose last field expires before the hash itself would. */
+  public boolean endsByFields() {
+    return stored.filter(row -> row.endMillis() != row.expiryMillis()).isPresent();
+  }
+
   private void reportEnd(ObjectRow row) {
-    boolean byFields = row.endMillis() != row.expiryMillis();
+    boolean byFields = endsByFields();
     if (byFields) {
+      context.budget().noteExpiredFields(row.size());
       context.changes().event(EventName.HEXPIRED, row.type().number(), name);
     }
     context

@@ -35,6 +35,7 @@ public final class EntryBudget {
   private long workLeft = WORK_MAX;
   private long removedRowsLeft = REMOVED_ROWS_MAX;
   private long removedBytesLeft = REMOVED_BYTES_MAX;
+  private long expiredFields;
 
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
@@ -105,6 +106,18 @@ public final class EntryBudget {
   /** Whether the entry may do more work; the last command may do more than there is left. */
   public boolean hasWorkLeft() {
     return workLeft > 0;
+  }
+
+  /** Notes that expired hash fields were removed. It is for statistics, and limits nothing. */
+  public void noteExpiredFields(long count) {
+    expiredFields += count;
+  }
+
+  /** How many expired fields were noted since the last call. */
+  public long drainExpiredFields() {
+    long count = expiredFields;
+    expiredFields = 0;
+    return count;
   }
 
   /** Exhausts the budget. */

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Event;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.object.StoredKey;
@@ -65,6 +66,7 @@ public final class RedisMachine implements TransactionalMachine {
 
   private final BiConsumer<String, SlotSpan> applied;
   private final BiConsumer<String, SlotSpan> queried;
+  private final ExpiryCounts expired;
 
   /** A machine that does not report slot spans. */
   public RedisMachine() {
@@ -73,6 +75,15 @@ public final class RedisMachine implements TransactionalMachine {
 
   /** Reports the slots that each script or SORT has used, in a log entry or in a query. */
   public RedisMachine(BiConsumer<String, SlotSpan> applied, BiConsumer<String, SlotSpan> queried) {
+    this(applied, queried, new ExpiryCounts());
+  }
+
+  /** Also counts the {@code expired} fields that writes remove ahead of the purge. */
+  public RedisMachine(
+      BiConsumer<String, SlotSpan> applied,
+      BiConsumer<String, SlotSpan> queried,
+      ExpiryCounts expired) {
+    this.expired = expired;
     this.applied = applied;
     this.queried = queried;
   }
@@ -111,9 +122,10 @@ public final class RedisMachine implements TransactionalMachine {
     Function<ApplyContext, RedisReply> write =
         decode(AllowanceCodec.unmarked(command), context.level(), nextRevision);
     // The steps of a large transaction share its account, and are undone together.
-    return encode(
-        context.level(),
-        context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
+    RedisReply reply =
+        context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write);
+    expired.fields().add(context.budget().drainExpiredFields());
+    return encode(context.level(), reply);
   }
 
   private static Bytes encode(int level, RedisReply reply) {

@@ -101,6 +101,31 @@ class FieldExpiryTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "20, hlen h, 2",
+    "20, hset h a 9, 2",
+    "20, hexpire h 9 fields 1 c, 2",
+    "20, hdel h c, 2",
+    "30, hlen h, 3",
+    "30, set h text, 3",
+    "0, hexpire h 0 fields 1 a, 0"
+  })
+  void anExpiredFieldCountsOnceWhoeverRemovesIt(int after, String command, long count) {
+    expireOneAfterAnother();
+    redis.pass(after);
+    store.call(command);
+    store.purge(100);
+    assertThat(redis.expiredFields()).isEqualTo(count);
+    assertThat(redis.expiredKeys()).isZero();
+  }
+
+  @Test
+  void manyStatusCodesAreNoStoredData() {
+    List<Bytes> call = HashCalls.arguments("hexpire h 9 fields 2000" + " f".repeat(2000));
+    assertThat(CommandTable.parse(call).orElseThrow().repliesWithValue()).isFalse();
+  }
+
   @Test
   void theWatchedRevisionChangesWithEachExpiryAndNotWithAnIdlePurge() {
     expireOneAfterAnother();

@@ -6,6 +6,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.server.client.Outcome;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,9 +32,8 @@ public final class RedisMetrics {
 
   private record Points(CounterDataPoint calls, DistributionDataPoint durations) {}
 
-  /** Registers the metrics; {@code expiredKeys} counts the keys that this node has purged. */
-  public RedisMetrics(
-      PrometheusRegistry registry, LongSupplier connections, LongSupplier expiredKeys) {
+  /** Registers the metrics; {@code expired} counts what this node has purged. */
+  public RedisMetrics(PrometheusRegistry registry, LongSupplier connections, ExpiryCounts expired) {
     this.connections = connections;
     calls =
         Counter.builder()
@@ -63,7 +63,7 @@ public final class RedisMetrics {
         .help("Open connections of Redis' clients.")
         .callback(callback -> callback.call(connections.getAsLong()))
         .register(registry);
-    statistics = new Statistics(durations, expiredKeys);
+    statistics = new Statistics(durations, expired);
   }
 
   /** Registers the gauge of the {@code clients} that wait in a blocking call. */

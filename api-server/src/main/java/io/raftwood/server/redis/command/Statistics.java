@@ -2,6 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
@@ -33,7 +33,7 @@ public final class Statistics {
   private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Histogram durations;
-  private final LongSupplier expiredKeys;
+  private final ExpiryCounts expired;
   private final LongAdder commands = new LongAdder();
   private final LongAdder rejected = new LongAdder();
   private final LongAdder connections = new LongAdder();
@@ -51,8 +51,8 @@ public final class Statistics {
 
   private record Sample(long nanos, long commands, long inputBytes, long outputBytes) {}
 
-  Statistics(Histogram durations, LongSupplier expiredKeys) {
-    this.expiredKeys = expiredKeys;
+  Statistics(Histogram durations, ExpiryCounts expired) {
+    this.expired = expired;
     this.durations = durations;
   }
 
@@ -141,7 +141,8 @@ public final class Statistics {
         "instantaneous_input_kbps:" + ProcessUsage.decimal(perSecond(Sample::inputBytes) / 1024),
         "instantaneous_output_kbps:" + ProcessUsage.decimal(perSecond(Sample::outputBytes) / 1024),
         "rejected_connections:" + rejected.sum(),
-        "expired_keys:" + expiredKeys.getAsLong(),
+        "expired_keys:" + expired.keys().sum(),
+        "expired_subkeys:" + expired.fields().sum(),
         "evicted_keys:0",
         "keyspace_hits:" + hits.sum(),
         "keyspace_misses:" + misses.sum(),

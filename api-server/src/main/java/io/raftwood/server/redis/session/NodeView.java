@@ -1,10 +1,10 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.redis.RedisVersion;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,14 +14,14 @@ import java.util.function.Supplier;
  * @param ready whether this node can serve Redis clients, who never use the cache
  * @param cutOff whether it has known no leader of any data group for some election timeouts
  * @param heard the names of the nodes that it hears from, and that are not shutting down
- * @param expiredKeys how many expired keys its replicas have purged since it started
+ * @param expired how many expired keys and fields its replicas have purged since it started
  * @param level the cluster's feature level
  */
 public record NodeView(
     BooleanSupplier ready,
     BooleanSupplier cutOff,
     Supplier<Set<String>> heard,
-    LongSupplier expiredKeys,
+    ExpiryCounts expired,
     IntSupplier level) {
   public String redisVersion() {
     return RedisVersion.at(level.getAsInt()).text();

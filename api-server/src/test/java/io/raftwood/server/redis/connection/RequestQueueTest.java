@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -93,7 +94,8 @@ class RequestQueueTest {
       CompletableFuture<Reply> late = new CompletableFuture<>();
       LocalCommand command =
           new LocalCommand(LocalCommand.form("late", 1), true, (any, arguments) -> late);
-      RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
+      RedisMetrics metrics =
+          new RedisMetrics(new PrometheusRegistry(), () -> 1, new ExpiryCounts());
       RedisContext context =
           new RedisContext(
               http.shared(),
@@ -281,7 +283,7 @@ class RequestQueueTest {
   }
 
   private RequestQueue queue(TestServer http, RedisStore asked, Session session) {
-    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
+    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, new ExpiryCounts());
     RedisContext context =
         new RedisContext(
             http.shared(),

@@ -3,6 +3,7 @@ package io.raftwood.server.redis.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
+import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;
@@ -92,7 +93,11 @@ class SentinelAnnouncementsTest {
   private boolean announces(boolean ready, String... heard) {
     NodeView view =
         new NodeView(
-            () -> ready, () -> false, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST);
+            () -> ready,
+            () -> false,
+            () -> Set.of(heard),
+            new ExpiryCounts(),
+            () -> FeatureLevel.NEWEST);
     return !announcements.announce(view, "host 1", SentinelAnnouncements.TOPICS).isEmpty();
   }
 }
