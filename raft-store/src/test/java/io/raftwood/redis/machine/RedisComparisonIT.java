@@ -359,7 +359,7 @@ class RedisComparisonIT {
       return RedisReply.OK;
     }
     if (name.startsWith("x")) {
-      return StreamCalls.comparable(name, newer ? reply : StreamCalls.withoutNewerFields(reply));
+      return StreamCalls.comparable(name, newer ? StreamCalls.withoutNewerFields(reply) : reply);
     }
     return comparableElements(call, reply);
   }

@@ -73,12 +73,7 @@ final class StreamCalls {
 
   /** They follow from the clock, or from how Redis keeps a stream in memory. */
   private static final Set<RedisReply> OPEN_FIELDS =
-      Set.of(
-          name("radix-tree-keys"),
-          name("radix-tree-nodes"),
-          name("idle"),
-          name("inactive"),
-          name("seen-time"));
+      Set.of(name("radix-tree-keys"), name("radix-tree-nodes"), name("idle"), name("seen-time"));
 
   /** Of a time, only whether it is further back than any round takes is compared. */
   private static final long LONG_AGO_MILLIS = 1_000_000;

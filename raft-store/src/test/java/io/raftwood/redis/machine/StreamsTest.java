@@ -107,8 +107,7 @@ class StreamsTest {
     call("xgroup create s g 0");
     call("xreadgroup group g ann count 1 block 0 streams s >");
     redis.pass(999);
-    assertThat(call("xinfo consumers s g"))
-        .isEqualTo("[[name ann pending 1 idle 999 inactive 999]]");
+    assertThat(call("xinfo consumers s g")).isEqualTo("[[name ann pending 1 idle 999]]");
     assertThat(call("xautoclaim s g bob 1000 0 justid")).isEqualTo("[0-0 [] []]");
     redis.pass(1);
     assertThat(call("xpending s g idle 1000 - + 9")).isEqualTo("[[1700000000000-0 ann 1000 1]]");
@@ -165,7 +164,7 @@ class StreamsTest {
     call("xgroup destroy s g");
     call("xgroup create s g 0");
     call("xreadgroup group g bob count 1 streams s >");
-    assertThat(call("xinfo consumers s g")).isEqualTo("[[name bob pending 1 idle 0 inactive 0]]");
+    assertThat(call("xinfo consumers s g")).isEqualTo("[[name bob pending 1 idle 0]]");
     purge();
     assertThat(call("xpending s g")).isEqualTo("[1 1-1 1-1 [[bob 1]]]");
     assertThat(rows(Keyspace.ELEMENT)).hasSize(700 + 4);

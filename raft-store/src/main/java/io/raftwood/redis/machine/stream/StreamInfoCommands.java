@@ -9,7 +9,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -39,7 +38,6 @@ public final class StreamInfoCommands {
   private final FoundStream stream;
   private final StreamReplies replies;
   private final long nowMillis;
-  private final boolean showsInactive;
 
   /** A map that is being built. */
   private static final class Fields {
@@ -64,7 +62,6 @@ public final class StreamInfoCommands {
             .orElseThrow(() -> new RefusedException(RedisErrors.NO_SUCH_KEY));
     this.replies = StreamReplies.ofRead(context);
     this.nowMillis = Streams.nowMillis(context);
-    this.showsInactive = context.level() >= FeatureLevel.RELEASE_1_1;
   }
 
   private static CommandSpec subcommand(
@@ -189,14 +186,11 @@ public final class StreamInfoCommands {
   private RedisReply consumers() {
     Bytes name = arguments.any();
     return eachConsumer(
-        stream.group(name).orElseThrow(() -> Streams.noGroup(key, name)), this::consumer);
-  }
-
-  private RedisReply consumer(ConsumerGroup.Member consumer) {
-    RedisReply idle = number(Math.max(0, nowMillis - consumer.seenMillis()));
-    Fields fields =
-        named(consumer.name()).put("pending", number(consumer.pendingCount())).put("idle", idle);
-    // A read that finds nothing writes nothing, so a consumer is seen only when it is active.
-    return (showsInactive ? fields.put("inactive", idle) : fields).reply();
+        stream.group(name).orElseThrow(() -> Streams.noGroup(key, name)),
+        consumer ->
+            named(consumer.name())
+                .put("pending", number(consumer.pendingCount()))
+                .put("idle", number(Math.max(0, nowMillis - consumer.seenMillis())))
+                .reply());
   }
 }
