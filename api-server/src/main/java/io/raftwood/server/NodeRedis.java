@@ -113,7 +113,8 @@ final class NodeRedis {
             node.cluster::map,
             config.node().name(),
             name -> node.board.report(name, StatusBoard.FRESH).isPresent(),
-            config.node().dataDir()));
+            config.node().dataDir(),
+            node.disk::spareBytes));
     http.serveRedis(new RedisGateway(endpoint));
   }
 

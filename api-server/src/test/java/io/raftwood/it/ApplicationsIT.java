@@ -155,6 +155,7 @@ class ApplicationsIT {
           assertThat(queue.exitedWorkers()).isZero();
         }
         awaitAcknowledgements(client);
+        assertThat(client.ask("SYNC")).contains("no disk space for temporary files");
       } finally {
         emptyDisks(client);
       }

@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -29,13 +31,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param self this node's name
  * @param isUp whether a node is heard from
+ * @param spareBytes what the disk of {@code spoolDirectory} takes before writes are rejected
  */
 public record ClusterRdb(
     PeerTransport transport,
     Supplier<Optional<ClusterMap>> map,
     String self,
     Predicate<String> isUp,
-    Path spoolDirectory)
+    Path spoolDirectory,
+    LongSupplier spareBytes)
     implements SyncCommands.Source {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterRdb.class);
 
@@ -79,12 +83,13 @@ public record ClusterRdb(
     }
   }
 
-  private static String write(
+  private String write(
       ClusterViews views, List<ClusterViews.Open> groups, RdbWriter writer, Runnable afterPage) {
     boolean trees = false;
     for (ClusterViews.Open group : groups) {
       Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
       while (cursor.isPresent() && !writer.needsNewerVersion()) {
+        requireDiskSpace();
         ArchivePage page = views.page(group, KvCommand.FAMILY, cursor.get());
         page.items().forEach(item -> writer.add(item, group.view().clockMillis()));
         cursor = page.next();
@@ -95,5 +100,13 @@ public record ClusterRdb(
               .anyMatch(TreeItem::isTree);
     }
     return writer.finish(trees);
+  }
+
+  /** A large object is spooled whole, and must not take the space that is reserved for the log. */
+  private void requireDiskSpace() {
+    if (spareBytes.getAsLong() == 0) {
+      throw new DiskFullException(
+          "this node has no disk space for temporary files; use raftwood export --format rdb");
+    }
   }
 }
