@@ -247,6 +247,14 @@ class ConsoleIT extends ConsoleOnCluster {
 
   @Test
   @Order(10)
+  void aGroupShowsItsPinnedDatabases() throws IOException {
+    post("/admin/databases/pin?database=14&slot=0", "");
+    open("Nodes");
+    assertThat(browser.awaitText("\t14\tn")).contains("Size\tPinned databases\tReplicas");
+  }
+
+  @Test
+  @Order(10)
   void aHashIsFoundAmongManyKeysAndAFieldIsChanged() throws IOException {
     repeat(95_000, "'SET', 'many:' .. i, 'v'");
     repeat(5_000, "'HSET', 'many:hash:' .. i, 'f', 'v'");
