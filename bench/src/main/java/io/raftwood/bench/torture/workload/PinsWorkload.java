@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * database in one group. One more client stores keys in the database whose pin the faults change.
  */
 public final class PinsWorkload implements Workload {
-  /** Databases 1 to 4 are pinned to these slots, so most cuts have some on either side. */
+  /** The clients of {@link CensusWorkload} have the lowest databases. */
+  private static final int FIRST_DATABASE = 10;
+
+  /** A database is pinned to each of these slots, so most cuts have some on either side. */
   private static final List<Integer> SLOTS = List.of(100, 400, 600, 900);
 
   private static final int JOBS_KEPT = 20;
@@ -59,7 +62,7 @@ public final class PinsWorkload implements Workload {
   @Override
   public void prepare(Endpoints endpoints) throws IOException {
     for (int slot : SLOTS) {
-      pins.establish(SLOTS.indexOf(slot) + 1, slot);
+      pins.establish(FIRST_DATABASE + SLOTS.indexOf(slot), slot);
     }
   }
 
@@ -74,7 +77,7 @@ public final class PinsWorkload implements Workload {
     try (Producer last = new Producer(endpoints.redisSession(name(), 99))) {
       for (int turn = 0; turn < endpoints.redis().size() * SLOTS.size(); turn++) {
         int node = turn / SLOTS.size();
-        int database = turn % SLOTS.size() + 1;
+        int database = FIRST_DATABASE + turn % SLOTS.size();
         FinalReads.require("database " + database, () -> last.list(node, database));
       }
     }
@@ -110,7 +113,7 @@ public final class PinsWorkload implements Workload {
     @Override
     public boolean step() {
       int node = session.anyNode();
-      int database = 1 + session.random().nextInt(SLOTS.size());
+      int database = FIRST_DATABASE + session.random().nextInt(SLOTS.size());
       return session.random().nextInt(3) == 0 ? list(node, database) : add(node, database);
     }
 
