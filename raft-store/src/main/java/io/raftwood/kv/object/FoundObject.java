@@ -64,7 +64,7 @@ public final class FoundObject {
   }
 
   /** How many fields have expired and await the purge. */
-  private long expiredFields() {
+  public long expiredFields() {
     if (expiredFields < 0) {
       expiredFields = clock.isLive(hash.earliest()) ? 0 : countExpired();
     }

@@ -179,6 +179,16 @@ class FieldExpiryTest {
   }
 
   @Test
+  void manyPicksAmongExpiredFieldsStayWithinTheWorkLimit() {
+    store.call("hset h a 1 b 2 c 3");
+    store.call("hsetex h px 10 fields 8000 " + descending(8000, "f%d " + "v".repeat(500)));
+    redis.pass(10);
+    assertThat(store.call("hrandfield h -5000").split(" "))
+        .hasSize(5000)
+        .containsOnly("a", "b", "c");
+  }
+
+  @Test
   void longNamesAreCountedBrieflyAndPurgedOneByOne() {
     String name = "n".repeat(1 << 20);
     for (int i = 1; i <= 6; i++) {

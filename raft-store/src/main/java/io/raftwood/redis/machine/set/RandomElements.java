@@ -29,6 +29,10 @@ public final class RandomElements {
   private final FoundObject object;
   private final WorkLimit workLimit;
   private final SeededNumbers random;
+  private long visited;
+
+  /** The places of all elements, ascending; empty until {@link #seek} needs them. */
+  private long[] places = {};
 
   /** {@code object} must not be empty. */
   RandomElements(FoundObject object, long seed, WorkLimit workLimit) {
@@ -86,6 +90,13 @@ public final class RandomElements {
 
   /** Takes {@code count} elements from a random position, wrapping around at the end. */
   private void walk(int count, List<Element> taken) {
+    // Walks also cross expired fields. Once they have cost a whole pass, one more is cheaper.
+    if (visited >= object.size() && object.expiredFields() > object.size()) {
+      for (int i = 0; i < count; i++) {
+        seek(taken);
+      }
+      return;
+    }
     int passed = random.below((int) Math.min(object.size(), PASSED_MAX));
     long place = random.next() >>> Short.SIZE;
     int end = taken.size() + count;
@@ -100,12 +111,39 @@ public final class RandomElements {
     }
   }
 
+  /** Takes one random element without crossing expired fields. */
+  private void seek(List<Element> taken) {
+    if (places.length == 0) {
+      places = readPlaces();
+    }
+    int chosen = random.below(places.length);
+    int first = chosen;
+    while (first > 0 && places[first - 1] == places[chosen]) {
+      first--;
+    }
+    // Charged apart, so that the call ends even if the element has vanished.
+    workLimit.look();
+    walk(places[chosen], chosen - first, taken.size() + 1, taken);
+  }
+
+  private long[] readPlaces() {
+    long[] all = new long[(int) object.size()];
+    try (Elements elements = object.from(0)) {
+      for (int i = 0; i < all.length && elements.next(); i++) {
+        workLimit.look();
+        all[i] = elements.place();
+      }
+    }
+    return all;
+  }
+
   /** Returns how many elements remain to be skipped. */
   private int walk(long place, int passed, int end, List<Element> taken) {
     int left = passed;
     try (Elements elements = object.first(place, passed + end - taken.size())) {
       while (taken.size() < end && elements.next()) {
         workLimit.look();
+        visited++;
         if (left > 0) {
           left--;
         } else {
