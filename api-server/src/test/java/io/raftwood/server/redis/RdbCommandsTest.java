@@ -87,6 +87,17 @@ class RdbCommandsTest {
   }
 
   @Test
+  void theWholeFileIsSentEvenIfRepliesAreOff() throws IOException {
+    server.serveSync(
+        reply ->
+            new PrintStream(reply.beginFile(6, () -> {}), true, StandardCharsets.UTF_8)
+                .print("file\r\n"));
+    client.ask("AUTH", "pd");
+    assertThat(client.send("CLIENT REPLY OFF\r\nSET k v\r\nSYNC\r\n").line()).startsWith("$6");
+    assertThat(client.line()).startsWith("file");
+  }
+
+  @Test
   void oneFileIsSentAtATimeUntilItsClientLeaves() throws IOException {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     server.serveSync(

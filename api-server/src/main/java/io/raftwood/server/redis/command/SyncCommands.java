@@ -12,6 +12,7 @@ import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -101,6 +102,8 @@ public final class SyncCommands {
     if (!running.compareAndSet(false, true)) {
       throw LocalCommand.refused("TRYAGAIN", "this node is already sending an RDB file");
     }
+    // The file is sent in any mode, and the connection ends with it.
+    session.replyIn(ReplyMode.ON);
     SyncReply reply = new SyncReply(session, () -> isConnected.test(session));
     CompletableFuture<Reply> first = reply.nextPart();
     Daemons.start("redis-sync", () -> write(reply));
