@@ -6,6 +6,7 @@ import static io.raftwood.it.FollowedRedis.VALKEY;
 import static io.raftwood.it.FollowedRedis.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.cli.follow.FollowDirectory;
 import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,10 @@ class FollowIT {
       XADD x MAXLEN ~ 10 LIMIT 5 1-1 limit v; XADD x * f v; XADD x * f v; XADD x * f v; XGROUP CREATE x g 0
       XREADGROUP GROUP g c COUNT 2 STREAMS x >; XREADGROUP GROUP g d COUNT 1 STREAMS x >; XDEL x 1-1
       XAUTOCLAIM x g e 0 0; MULTI; INCR {t}1; SELECT 5; INCR {t}2; EXEC; SET gone 1; FLUSHDB; INCR {t}2; SELECT 0
+      XGROUP CREATE empty g $ MKSTREAM; EXPIRE empty 9000; XADD bare MAXLEN 0 * f v; EXPIRE bare 9000
+      XADD y 1 f v; XADD y 2 f v; XADD y 3-* f v; XGROUP CREATE y g 0; XREADGROUP GROUP g n COUNT 1 NOACK STREAMS y >
+      XDEL y 2; XREADGROUP GROUP g c STREAMS y >; XGROUP SETID y g 0; XREADGROUP GROUP g d STREAMS y >
+      XADD y MINID ~ 99 8 f v; XCLAIM y g d 0 1
       EVAL "for i = 1, 1500 do redis.call('incr', 'n') end" 0; HSET h a 1 b 2 c 3""";
   private static final String FIELD_CHANGES =
       """
@@ -209,6 +214,23 @@ class FollowIT {
   }
 
   @Test
+  void finishingFailsIfTheFollowerEndsWithoutCatchingUp() throws IOException {
+    start(REDIS_7);
+    CompletableFuture<String> finisher;
+    // As a follower that starts over, and then gets no snapshot.
+    try (FollowDirectory files = new FollowDirectory(directory.resolve("state.follow"))) {
+      assertThat(files.tryLock()).isTrue();
+      Files.createFile(files.state());
+      finisher =
+          CompletableFuture.supplyAsync(
+              () -> redis.importing(1, ALL + " --finish"), FollowIT::inThread);
+      Await.until("it is asked to finish", LIMIT, files::isAskedToFinish);
+      files.clear();
+    }
+    assertThat(finisher.join()).contains("without catching up").doesNotContain("can switch");
+  }
+
+  @Test
   void whatCannotBeFollowedIsRefused() throws IOException {
     start(REDIS_7).send("ACL SETUSER default -psync");
     assertThat(redis.importing(1, ALL))
@@ -220,8 +242,10 @@ class FollowIT {
       redis.importing(2, wrong);
     }
     assertThat(directory.resolve("state.follow")).doesNotExist();
-    redis.send("ACL SETUSER default +psync", "SET '' v");
+    redis.send("ACL SETUSER default +psync", "SET '' v", "SELECT 16", "SET high v");
     assertThat(redis.importing(1, ALL)).contains("left out cannot be followed", "name is empty");
+    redis.send("DEL ''");
+    assertThat(redis.importing(1, ALL + " --start-over")).contains("1 key of database 16");
   }
 
   private FollowedRedis start(String name) throws IOException {

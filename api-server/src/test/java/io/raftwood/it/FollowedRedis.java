@@ -39,6 +39,8 @@ final class FollowedRedis implements AutoCloseable {
             "" + port,
             "--repl-diskless-sync-delay",
             "0",
+            "--databases",
+            "17",
             "--repl-backlog-size",
             "64mb");
   }

@@ -96,6 +96,9 @@ final class ChangeReader {
       return false;
     }
     boolean followed = scope.databases().containsKey(database);
+    if (!followed && scope.hasAllDatabases()) {
+      throw RedisSyntaxException.of("Raftwood has no database " + database);
+    }
     for (int at : destinations(verb, command)) {
       if (follows(command.get(at)) != followed) {
         throw RedisSyntaxException.of("only one of its databases is followed");

@@ -111,7 +111,12 @@ final class CommandRewriter {
       Bytes option = options.next();
       switch (Arguments.lower(option)) {
         case "nx", "xx", "fnx", "fxx", "get" -> {}
-        case "ifeq", "ifne", "ifdeq", "ifdne" -> options.next();
+        case "ifeq", "ifne", "ifdeq", "ifdne" -> {
+          // The source removes a compared value "get" together with the option GET.
+          if (options.hasNext()) {
+            options.next();
+          }
+        }
         case "keepttl" -> tail.add(option);
         case "pxat" -> tail.addAll(List.of(option, held(options.next())));
         case "fields" -> {

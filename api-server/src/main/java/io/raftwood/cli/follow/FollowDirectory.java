@@ -1,6 +1,7 @@
 package io.raftwood.cli.follow;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
@@ -13,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 public final class FollowDirectory implements AutoCloseable {
   private static final String LOCK = "lock";
   private static final String FINISH = "finish";
-  private static final String CAUGHT_UP = "caught-up";
 
   private final Path path;
   private final FileChannel lock;
@@ -61,20 +61,23 @@ public final class FollowDirectory implements AutoCloseable {
     return Files.exists(path.resolve(FINISH));
   }
 
-  /** Tells the process that has asked to finish that all changes are applied. */
-  public void markCaughtUp() throws IOException {
-    Files.write(path.resolve(CAUGHT_UP), new byte[0]);
+  /**
+   * Tells the process that has asked to finish whether all changes are applied. That process has
+   * the lock file open, and so can read it even after the directory is gone.
+   */
+  public void setCaughtUp(boolean caughtUp) throws IOException {
+    lock.truncate(0).write(ByteBuffer.allocate(caughtUp ? 1 : 0));
   }
 
-  public boolean isCaughtUp() {
-    return Files.exists(path.resolve(CAUGHT_UP));
+  public boolean isCaughtUp() throws IOException {
+    return lock.size() > 0;
   }
 
-  /** Deletes all but the lock; the state goes last. */
+  /** Deletes all but the lock and a request to finish; the state goes last. */
   public void clear() throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
       for (Path file : files) {
-        if (!file.endsWith(LOCK) && !file.equals(state())) {
+        if (!file.endsWith(LOCK) && !file.endsWith(FINISH) && !file.equals(state())) {
           Files.delete(file);
         }
       }
@@ -88,6 +91,7 @@ public final class FollowDirectory implements AutoCloseable {
     try (lock) {
       if (locked && Files.exists(path) && !Files.exists(state())) {
         clear();
+        Files.deleteIfExists(path.resolve(FINISH));
         Files.delete(path.resolve(LOCK));
         Files.delete(path);
       }

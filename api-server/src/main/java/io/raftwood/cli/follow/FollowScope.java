@@ -10,4 +10,9 @@ import java.util.Map;
  * @param crossGroupWrites whether a transaction may be divided among groups
  */
 public record FollowScope(
-    Map<Integer, Integer> databases, GlobPattern pattern, boolean crossGroupWrites) {}
+    Map<Integer, Integer> databases, GlobPattern pattern, boolean crossGroupWrites) {
+  /** Either one database is followed, or all. */
+  boolean hasAllDatabases() {
+    return databases.size() > 1;
+  }
+}

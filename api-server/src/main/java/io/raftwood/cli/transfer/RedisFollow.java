@@ -27,6 +27,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -141,14 +142,21 @@ final class RedisFollow {
       }
       TransferProgress.pause(POLL_NANOS);
     }
-    boolean finished = !Files.exists(directory.state());
-    if (finished && !announced) {
+    if (Files.exists(directory.state())) {
+      return true;
+    }
+    if (!directory.isCaughtUp()) {
+      throw new CommandFailedException(
+          ExitCode.FAILED, "the follower has ended without catching up: see its output");
+    }
+    if (!announced) {
       announceSwitch();
     }
-    return !finished;
+    return false;
   }
 
   private void runPhases() throws IOException {
+    directory.setCaughtUp(false);
     String what = ClusterSummary.ask(session).id() + " " + scope.databases() + " " + from.pattern();
     state = new FollowState(directory, what);
     // From the release on, the keys may be in use.
@@ -168,7 +176,7 @@ final class RedisFollow {
     if (state.isIncomplete()) {
       say("ended by force: the cluster may lack changes of the source. Restoring expiries");
     } else {
-      directory.markCaughtUp();
+      directory.setCaughtUp(true);
       announceSwitch();
     }
     ExpiryRelease.run(cluster, scope, display.pace());
@@ -302,14 +310,17 @@ final class RedisFollow {
               HeldExpiry::hold)
           .run();
       say("copied: " + position.counts());
+      List<String> gaps = new ArrayList<>(position.gaps());
       choice
           .gaps(rdb.databases())
-          .forEach(gap -> session.warn("raftwood: warning: not followed: " + gap));
-      if (!position.gaps().isEmpty()) {
+          .forEach(
+              choice.all()
+                  ? gaps::add
+                  : gap -> session.warn("raftwood: warning: not followed: " + gap));
+      if (!gaps.isEmpty()) {
         throw new CommandFailedException(
             ExitCode.FAILED,
-            "keys that are left out cannot be followed:\n  "
-                + String.join("\n  ", position.gaps()));
+            "keys that are left out cannot be followed:\n  " + String.join("\n  ", gaps));
       }
     }
     state.enter(Phase.FOLLOWING);
