@@ -135,6 +135,7 @@ class ApplicationsIT {
     int jobs = 100;
     try (JobQueue celery = new JobQueue(Library.CELERY, followerFirst(), directory);
         JobQueue bullMq = new JobQueue(Library.BULLMQ, followerFirst(), directory);
+        RespClient exporter = new RespClient(followerFirst().get(0));
         RespClient client = new RespClient(followerFirst().get(0))) {
       List<JobQueue> queues = List.of(celery, bullMq);
       for (JobQueue queue : queues) {
@@ -155,7 +156,7 @@ class ApplicationsIT {
           assertThat(queue.exitedWorkers()).isZero();
         }
         awaitAcknowledgements(client);
-        assertThat(client.ask("SYNC")).contains("no disk space for temporary files");
+        assertThat(exporter.ask("SYNC")).contains("no disk space for temporary files");
       } finally {
         emptyDisks(client);
       }

@@ -59,6 +59,7 @@ class NewerOptionsTest {
   void keysAndValuesAreNotTakenForOptions() {
     assertThat(level("xread streams + 0")).isEqualTo(6);
     assertThat(parse("set ifeq ifeq nx get")).isInstanceOf(RedisWrite.class);
+    assertThat(parse("set k v ex ifeq ex 9")).isInstanceOf(RedisWrite.class);
     assertThat(parse("hscan novalues 0 match novalues")).isInstanceOf(RedisRead.class);
     assertThat(parse("zrank z withscore")).isInstanceOf(RedisRead.class);
   }

@@ -66,14 +66,15 @@ public final class ConditionalCommands {
 
   private ConditionalCommands() {}
 
-  /** Whether the {@code arguments} of a {@code SET}, the name first, may have a condition. */
+  /** Whether the {@code arguments} of a {@code SET}, the name first, have a condition. */
   public static boolean hasCondition(List<Bytes> arguments) {
-    for (int at = 3; at < arguments.size() - 1; at++) {
-      Bytes option = arguments.get(at);
-      // The length spares the usual options, such as EX and NX, a conversion.
-      if (option.length() > 3 && CONDITIONS.contains(Arguments.lower(option))) {
+    int at = 3;
+    while (at < arguments.size() - 1) {
+      String option = Arguments.lower(arguments.get(at));
+      if (CONDITIONS.contains(option)) {
         return true;
       }
+      at += EXPIRIES.contains(option) ? 2 : 1;
     }
     return false;
   }
