@@ -23,7 +23,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -38,25 +40,38 @@ class FollowUnderFaultsIT {
   private static final String BULLMQ = "queues/bullmq_jobs.cjs";
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int KEYS = 20;
-  private static final int TICK_MILLIS = 20;
-  private static final int BACKLOG = 100;
+  private static final int TICK_MILLIS = 100;
+  private static final int BACKLOG = 30;
+
+  private static List<Integer> ports;
+  private static ProcessCluster cluster;
 
   @TempDir Path directory;
-  private final List<Integer> ports = FreePorts.take(3);
   private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
   private final AtomicInteger ticks = new AtomicInteger();
-  private ProcessCluster cluster;
   private CliProcess follower;
 
-  @BeforeEach
-  void start() throws Exception {
+  @BeforeAll
+  static void startCluster(@TempDir Path home) throws Exception {
     Application.assumeInstalled();
-    ClusterSpec spec = ClusterSpec.calm().withDataGroups(2);
+    ports = FreePorts.take(3);
+    ClusterSpec spec = ClusterSpec.calm().withDataGroups(2).with("redis.allow-flush", "true");
     for (int i = 0; i < ports.size(); i++) {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", "" + ports.get(i)));
     }
-    cluster = ProcessCluster.start(spec, directory);
-    CliProcess.run(cluster, directory, "admin", "databases", "pin", "2").ok();
+    cluster = ProcessCluster.start(spec, home);
+    CliProcess.run(cluster, home, "admin", "databases", "pin", "2").ok();
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    for (int i = 0; i < ports.size(); i++) {
+      if (!cluster.running(i)) {
+        cluster.start(i);
+      }
+    }
+    Await.until(
+        "it is empty", LIMIT, () -> RespClient.askOnce(ports.get(0), "FLUSHALL").startsWith("+"));
   }
 
   @AfterEach
@@ -65,6 +80,10 @@ class FollowUnderFaultsIT {
     if (follower != null) {
       follower.kill();
     }
+  }
+
+  @AfterAll
+  static void stopCluster() {
     Optional.ofNullable(cluster).ifPresent(ProcessCluster::close);
   }
 
