@@ -47,7 +47,7 @@ class FollowIT {
       XGROUP CREATE empty g $ MKSTREAM; EXPIRE empty 9000; XADD bare MAXLEN 0 * f v; EXPIRE bare 9000
       XADD y 1 f v; XADD y 2 f v; XADD y 3-* f v; XGROUP CREATE y g 0; XREADGROUP GROUP g n COUNT 1 NOACK STREAMS y >
       XDEL y 2; XREADGROUP GROUP g c STREAMS y >; XGROUP SETID y g 0; XREADGROUP GROUP g d STREAMS y >
-      XADD y MINID ~ 99 8 f v; XCLAIM y g d 0 1
+      XADD y MINID ~ 99 8 f v; XCLAIM y g d 0 1; PFADD stale a; PFCOUNT stale; PFADD stale b
       EVAL "for i = 1, 1500 do redis.call('incr', 'n') end" 0; HSET h a 1 b 2 c 3""";
   private static final String FIELD_CHANGES =
       """

@@ -47,6 +47,11 @@ final class CommandRewriter {
       case "set" -> rewriteOptions(command, 3);
       case "hsetex" -> rewriteOptions(command, 2);
       case "xadd", "xtrim" -> dropLimit(command);
+      case "hgetdel" -> {
+        // Valkey replicates it unchanged, and its reply has a limit.
+        command.subList(2, 4).clear();
+        return divided("hdel", command);
+      }
       case "restore", "restore-asking" -> {
         return restoring(command);
       }

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ import java.util.stream.Stream;
  * UncheckedIOException}. Not thread-safe.
  */
 final class KeyDigests implements ItemSink, AutoCloseable {
+  private static final Bytes HYPERLOGLOG = Bytes.utf8("HYLL");
+  private static final int COUNT_AT = 8;
+  private static final int STALE_MARK_AT = 15;
+
   private static final int JOINED_BYTES_MAX = 4 << 20;
   private static final int SPLIT_BITS = 2;
 
@@ -64,8 +69,20 @@ final class KeyDigests implements ItemSink, AutoCloseable {
               KeyDigest.STRING,
               end(item.expiryMillis()),
               end(0),
-              hash(Bytes.EMPTY, item.value(), 0)));
+              hash(Bytes.EMPTY, withoutStaleCount(item.value()), 0)));
     }
+  }
+
+  /** Redis leaves a count that is marked as stale in a HyperLogLog, and Raftwood clears it. */
+  private static Bytes withoutStaleCount(Bytes value) {
+    if (value.length() <= STALE_MARK_AT
+        || !value.startsWith(HYPERLOGLOG)
+        || value.unsafeArray()[STALE_MARK_AT] >= 0) {
+      return value;
+    }
+    byte[] cleared = value.unsafeArray().clone();
+    Arrays.fill(cleared, COUNT_AT, STALE_MARK_AT, (byte) 0);
+    return Bytes.wrap(cleared);
   }
 
   @Override

@@ -24,6 +24,7 @@ class ChangeReaderTest {
     // The source has removed the compared value "get" together with the option GET.
     "SET a 3 IFEQ, set a 3",
     "SET a 3 IFEQ 2 KEEPTTL, set a 3 KEEPTTL",
+    "HGETDEL h FIELDS 2 a b, hdel h a b",
     "HSETEX h FIELDS 1 x 1 PXAT 1, hsetex h FIELDS 1 x 1 PXAT 35184372088833",
     "HPEXPIREAT h 1 FIELDS 1 a GT, hpexpireat h 35184372088833 FIELDS 1 a GT"
   })
