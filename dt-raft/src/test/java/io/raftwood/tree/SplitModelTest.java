@@ -45,8 +45,9 @@ class SplitModelTest {
   private SplitGroup group;
 
   @ParameterizedTest
-  @CsvSource({"1, WHOLE_NAME, 0", "2, WHOLE_NAME, 512", "3, HASH_TAGS, 256", "4, HASH_TAGS, 768"})
-  void aHalfIsLikeAGroupThatAlwaysHadItsSlots(long seed, SlotRule rule, int firstSlot) {
+  @CsvSource({"1, false, 0", "2, false, 512", "3, true, 256", "4, true, 768"})
+  void aHalfIsLikeAGroupThatAlwaysHadItsSlots(long seed, boolean hashTags, int firstSlot) {
+    SlotRule rule = SlotRule.WHOLE_NAME.withHashTags(hashTags);
     random = new SplittableRandom(seed);
     writes = new SplitWrites(random, rule);
     group = new SplitGroup(rule);

@@ -20,17 +20,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WatchedGroupsTest {
   @ParameterizedTest
   @CsvSource({
-    "WHOLE_NAME, KEY, , {za}bz, data-0",
-    "HASH_TAGS, KEY, , {za}bz, data-1",
-    "WHOLE_NAME, HASH_FIELD, , a, data-0",
-    "HASH_TAGS, HASH_FIELD, , a, data-0 data-1",
-    "HASH_TAGS, HASH_FIELD, za, {za}bz, data-0",
-    "HASH_TAGS, SET_MEMBER, {za}bz, a, data-1",
-    "HASH_TAGS, SORTED_SET_MEMBER, {za}bz, a, data-1",
-    "HASH_TAGS, TREE, {za}bz, za, data-0"
+    "false, KEY, , {za}bz, data-0",
+    "true, KEY, , {za}bz, data-1",
+    "false, HASH_FIELD, , a, data-0",
+    "true, HASH_FIELD, , a, data-0 data-1",
+    "true, HASH_FIELD, za, {za}bz, data-0",
+    "true, SET_MEMBER, {za}bz, a, data-1",
+    "true, SORTED_SET_MEMBER, {za}bz, a, data-1",
+    "true, TREE, {za}bz, za, data-0"
   })
   void groupsAreSelectedByTheSlotRule(
-      SlotRule rule, ChangeKind kind, String table, String name, String groups) {
+      boolean hashTags, ChangeKind kind, String table, String name, String groups) {
+    SlotRule rule = SlotRule.WHOLE_NAME.withHashTags(hashTags);
     InMemoryShards shards = new InMemoryShards(rule);
     shards.split(Slot.of(Bytes.utf8("za")));
     ChangeFilter filter =

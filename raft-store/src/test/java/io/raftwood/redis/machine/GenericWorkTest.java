@@ -71,7 +71,7 @@ class GenericWorkTest {
       9995 local t = {'b', 'A', 'a'} table.sort(t) redis.call('set', 'sorted', table.concat(t):upper())
       """;
 
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private final InMemoryRedis redis = new InMemoryRedis(GenericCommand.FIRST_LEVEL);
 
   private RedisReply call(String call) {
     return redis.call(call.split(" "));
