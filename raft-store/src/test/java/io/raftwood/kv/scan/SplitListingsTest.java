@@ -64,8 +64,9 @@ class SplitListingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"WHOLE_NAME,''", "WHOLE_NAME,t", "HASH_TAGS,''", "HASH_TAGS,t", "HASH_TAGS,{a}t"})
-  void scansAndRangesShowEachRecordOnce(SlotRule rule, String name) {
+  @CsvSource({"false,''", "false,t", "true,''", "true,t", "true,{a}t"})
+  void scansAndRangesShowEachRecordOnce(boolean hashTags, String name) {
+    SlotRule rule = SlotRule.WHOLE_NAME.withHashTags(hashTags);
     Bytes table = Bytes.utf8(name);
     withSplits(
         rule,
@@ -87,8 +88,9 @@ class SplitListingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"WHOLE_NAME,''", "WHOLE_NAME,t", "HASH_TAGS,''", "HASH_TAGS,t"})
-  void cursorsOfOtherGroupsGoOnWhereTheyStopped(SlotRule rule, String name) {
+  @CsvSource({"false,''", "false,t", "true,''", "true,t"})
+  void cursorsOfOtherGroupsGoOnWhereTheyStopped(boolean hashTags, String name) {
+    SlotRule rule = SlotRule.WHOLE_NAME.withHashTags(hashTags);
     Bytes table = Bytes.utf8(name);
     Bytes middle = NAMES.stream().sorted().toList().get(99);
     withSplits(
