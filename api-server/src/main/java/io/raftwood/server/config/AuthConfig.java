@@ -42,4 +42,31 @@ public record AuthConfig(SettingValues values) {
   public Optional<Path> adminPasswordFile() {
     return values.get(ADMIN_PASSWORD_FILE).filter(file -> enabled());
   }
+
+  public static final Setting<String> APP_USER =
+      SECTION.add(
+          "auth.app-user",
+          SettingTypes.text(
+              "1..64 characters A-Za-z0-9_.@-", name -> name.matches("[A-Za-z0-9_.@-]{1,64}")),
+          "default",
+          "The user that auth.app-password-file creates. A Redis client that sends only a password"
+              + " logs in as default.");
+
+  public String appUser() {
+    return values.get(APP_USER);
+  }
+
+  public static final Setting<Optional<Path>> APP_PASSWORD_FILE =
+      SECTION.add(
+          "auth.app-password-file",
+          SettingTypes.optionalPath(),
+          "",
+          "With auth.enabled, a node that starts creates auth.app-user if it is missing, with the"
+              + " roles read and write and the first line of this file as password. A single node"
+              + " generates a missing file.");
+
+  /** Empty if no user for applications is to be created. */
+  public Optional<Path> appPasswordFile() {
+    return values.get(APP_PASSWORD_FILE).filter(file -> enabled());
+  }
 }

@@ -9,6 +9,7 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.config.AuthConfig;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.storage.DurableFiles;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,11 +30,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates the user {@code admin} from {@code auth.admin-password-file} while the cluster has no
- * user. All nodes may try at once: the meta group accepts only one first user. Thread-safe.
+ * user, and then {@code auth.app-user}. All nodes may try at once: the meta group accepts each only
+ * once. Thread-safe.
  */
 public final class FirstUser {
   private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
-  private static final String NAME = "admin";
+  private static final String ADMIN = "admin";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int GENERATED_BYTES = 16;
   private static final int LINE_BYTES_MAX = 1 << 16;
@@ -43,6 +46,12 @@ public final class FirstUser {
   private final Executor worker;
   private final AtomicBoolean creating = new AtomicBoolean();
   private volatile String lastProblem = "";
+  private volatile boolean appTried;
+
+  /** Once set it stays so: a running node does not undo {@code user rm}. */
+  private volatile boolean appSettled;
+
+  private record Account(UserRule rule, String name, Set<Role> roles, Path file) {}
 
   /** The file is read and the password hashed on {@code worker}. */
   public FirstUser(
@@ -58,38 +67,74 @@ public final class FirstUser {
 
   /** Whether the node knows all users that it needs in order to be ready. */
   public boolean ready() {
-    return !config.auth().enabled() || (users.get().confirmed() && !missing());
+    // A bad file for the application's user must not take the service from the other users.
+    return !config.auth().enabled()
+        || (users.get().confirmed() && !adminMissing() && (appTried || !appMissing()));
   }
 
-  private boolean missing() {
+  private boolean adminMissing() {
     return config.auth().adminPasswordFile().isPresent() && users.get().list().isEmpty();
+  }
+
+  private boolean appMissing() {
+    return !appSettled
+        && config.auth().appPasswordFile().isPresent()
+        && !users.get().list().isEmpty();
   }
 
   /** Begins an attempt if one is needed and none is in flight; does not block. */
   public void tick() {
-    if (users.get().confirmed() && missing() && creating.compareAndSet(false, true)) {
-      CompletableFuture.completedFuture(config.auth().adminPasswordFile().orElseThrow())
-          .thenApplyAsync(this::command, worker)
-          .thenCompose(command -> propose.apply(command, Deadline.after(TIMEOUT)))
-          .whenComplete(this::ended);
+    if (!users.get().confirmed()) {
+      return;
+    }
+    AuthConfig auth = config.auth();
+    if (adminMissing()) {
+      Path file = auth.adminPasswordFile().orElseThrow();
+      create(new Account(UserRule.FIRST, ADMIN, EnumSet.allOf(Role.class), file));
+    } else if (appMissing()) {
+      if (users.get().find(auth.appUser()).isPresent()) {
+        appSettled = true;
+      } else {
+        Path file = auth.appPasswordFile().orElseThrow();
+        create(new Account(UserRule.NEW, auth.appUser(), EnumSet.of(Role.READ, Role.WRITE), file));
+      }
     }
   }
 
-  private void ended(ClusterResult result, Throwable failure) {
-    Path file = config.auth().adminPasswordFile().orElseThrow();
+  private void create(Account account) {
+    if (creating.compareAndSet(false, true)) {
+      CompletableFuture.completedFuture(account)
+          .thenApplyAsync(this::command, worker)
+          .thenCompose(command -> propose.apply(command, Deadline.after(TIMEOUT)))
+          .whenComplete((result, failure) -> ended(account, result, failure));
+    }
+  }
+
+  private void ended(Account account, ClusterResult result, Throwable failure) {
     if (result instanceof ClusterResult.Accepted) {
-      LOG.info("clients must log in: created the user '{}'; its password is in {}", NAME, file);
+      LOG.info(
+          "clients must log in: created the user '{}'; its password is in {}",
+          account.name(),
+          account.file());
     } else if (failure != null && !failure.toString().equals(lastProblem)) {
       lastProblem = failure.toString();
       LOG.error(
-          "auth.admin-password-file: cannot create the first user from {}, retrying: {}",
-          file,
+          "cannot create the user '{}' from the password file {}, retrying: {}",
+          account.name(),
+          account.file(),
           failure.getCause().getMessage());
+    }
+    if (account.rule() == UserRule.NEW) {
+      appTried = true;
+      if (failure == null) {
+        appSettled = true;
+      }
     }
     creating.set(false);
   }
 
-  private ClusterCommand command(Path file) {
+  private ClusterCommand command(Account account) {
+    Path file = account.file();
     if (Files.notExists(file)) {
       generate(file);
     }
@@ -103,7 +148,7 @@ public final class FirstUser {
     }
     PasswordHash hash =
         PasswordHash.of(password, config.auth().iterations(), random(PasswordHash.SALT_BYTES));
-    return new ClusterCommand.PutUser(UserRule.FIRST, NAME, EnumSet.allOf(Role.class), hash);
+    return new ClusterCommand.PutUser(account.rule(), account.name(), account.roles(), hash);
   }
 
   /** The file is on disk before the user exists, or a crash could lock everybody out. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,13 +73,64 @@ class FirstUserTest {
     users = Users.UNREAD;
     first.tick();
     assertThat(first.ready()).isFalse();
-    PasswordHash hash = PasswordHash.of(Bytes.utf8("x"), 1000, Bytes.wrap(new byte[16]));
-    users = new Users(1, List.of(new UserRecord("ada", Set.of(Role.ADMIN), hash, 1)));
+    users = named("ada");
     first.tick();
 
     assertThat(first.ready()).isTrue();
     assertThat(proposed).isEmpty();
     assertThat(file()).doesNotExist();
+  }
+
+  @Test
+  void theApplicationsUserFollowsTheAdminAndReadinessWaitsForIt() throws IOException {
+    Path app = Files.writeString(directory.resolve("app"), "secret");
+    FirstUser first = firstUser("auth.app-password-file=" + app);
+    first.tick();
+    result.completeExceptionally(new OutcomeUnknownException("no response"));
+    result = new CompletableFuture<>();
+    users = named("admin");
+    first.tick();
+
+    assertThat(first.ready()).isFalse();
+    assertThat(proposed).map(ClusterCommand.PutUser::name).containsExactly("admin", "default");
+    assertThat(proposed.get(1).rule()).isEqualTo(ClusterCommand.UserRule.NEW);
+    assertThat(proposed.get(1).roles()).containsOnly(Role.READ, Role.WRITE);
+    assertThat(proposed.get(1).password().matches(Bytes.utf8("secret"))).isTrue();
+    users = named("admin", "default");
+    first.tick();
+    assertThat(first.ready()).isTrue();
+  }
+
+  @Test
+  void anExistingUserIsNeitherChangedNorBroughtBackAfterItsRemoval() {
+    FirstUser first = firstUser("auth.app-user=shop", "auth.app-password-file=" + file());
+    users = named("admin", "shop");
+    first.tick();
+    users = named("admin");
+    first.tick();
+
+    assertThat(proposed).isEmpty();
+    assertThat(first.ready()).isTrue();
+  }
+
+  @Test
+  void aBadFileForTheApplicationLeavesTheNodeReadyAndIsReadAgain() throws IOException {
+    FirstUser first = firstUser("auth.app-password-file=" + Files.writeString(file(), ""));
+    users = named("admin");
+    first.tick();
+    assertThat(first.ready()).isTrue();
+    assertThat(proposed).isEmpty();
+
+    Files.writeString(file(), "secret");
+    first.tick();
+    assertThat(proposed).hasSize(1);
+  }
+
+  private static Users named(String... names) {
+    PasswordHash hash = PasswordHash.of(Bytes.utf8("x"), 1000, Bytes.wrap(new byte[16]));
+    return new Users(
+        1,
+        Stream.of(names).map(name -> new UserRecord(name, Set.of(Role.ADMIN), hash, 1)).toList());
   }
 
   private Path file() {
