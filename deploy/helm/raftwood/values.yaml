@@ -1,8 +1,19 @@
-# docs/operations/kubernetes.md explains these values. Objects are named after the release.
+# docs/operations/kubernetes.md explains these values.
+
+# Objects are named after the release, or RELEASE-nameOverride, or fullnameOverride. The name cannot change later.
+nameOverride: ""
+fullnameOverride: ""
+# Labels of all objects and pods. The chart's own win.
+commonLabels: {}
+
 image:
   repository: raftwood
   # Empty = the chart's appVersion.
   tag: ""
+  # "sha256:..."; it wins over the tag.
+  digest: ""
+  # The release in the image, such as 1.1.0, if the tag does not begin with it. An unknown one counts as 1.0.0.
+  version: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -16,12 +27,14 @@ clusterDomain: cluster.local
 settings: {}
 # More variables of the nodes, such as {name: RAFTWOOD_HEAP, value: 1g}.
 env: []
+# The nodes' pods run no server, so that you can work on their volumes.
+maintenance: false
 
 # The memory limit sizes heap and block cache.
 resources:
   requests: {cpu: 500m, memory: 2Gi}
   limits: {memory: 2Gi}
-# Of the membership hook and the backup job.
+# Of the jobs.
 jobResources:
   requests: {cpu: 100m, memory: 256Mi}
   limits: {memory: 1Gi}
@@ -37,9 +50,30 @@ antiAffinity:
   # false lets nodes share a host, for trying.
   required: true
   topologyKey: kubernetes.io/hostname
+# Of the nodes; jobs get only its nodeAffinity. A podAntiAffinity here replaces the one above.
+affinity: {}
+# An entry without a labelSelector selects the nodes.
+topologySpreadConstraints: []
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
+
+# Of the nodes.
 podAnnotations: {}
+podLabels: {}
+extraVolumes: []
+extraVolumeMounts: []
+
+# Of all pods and containers. Each key replaces the chart's, and null removes it. The chart's meet the Pod Security
+# Standard "restricted", with 900 as runAsUser, runAsGroup and fsGroup.
+podSecurityContext: {}
+securityContext: {}
+# It needs no rights, and its token is not mounted.
+serviceAccount:
+  create: false
+  # Empty = with create the name of the other objects, otherwise the namespace's default.
+  name: ""
+  annotations: {}
 
 service:
   # Other types need TLS.
@@ -51,6 +85,12 @@ networkPolicy: true
 auth:
   # A Secret with the password of the user admin under the key "password". Empty = RELEASE-admin is generated.
   secret: ""
+  # The user for applications, with the roles read and write.
+  app:
+    # "default" is the user of Redis clients that send only a password. Empty = none.
+    user: default
+    # A Secret with the key "password". Empty = RELEASE-app is generated; but with auth.secret, there is no such user.
+    secret: ""
 
 # Either of these turns on TLS on all ports. Choose before the installation.
 tls:

@@ -14,6 +14,16 @@ from runtime import REPO, Lab, attempt, passed, run, until
 CHART = REPO / "deploy/helm/raftwood"
 HOSTS = [f"db-{number}.db-nodes.default.svc.cluster.local" for number in range(4)]
 WRITES_MAX = 20_000
+# Both only save CPU time.
+THRIFT = "--set=settings.auth.iterations=1000,settings.node.warm-up=0s"
+
+
+def password(secret: str) -> str:
+    return base64.b64decode(api(f"secrets/{secret}")["data"]["password"]).decode()
+
+
+def await_rollout() -> None:
+    run("kubectl", "rollout", "status", "statefulset/db", "--timeout=10m")
 
 
 class Writer(threading.Thread):
@@ -48,15 +58,14 @@ class Release:
         self.lab = lab
         self.ca = lab.work / "pki/client/ca.crt" if tls else None
         self.kubelet = Kubelet(lab)
+        start_control_plane(lab.work)
+        self.kubelet.start()
 
     def check(self) -> None:
-        start_control_plane(self.lab.work)
-        self.kubelet.start()
         self.install()
-        password = base64.b64decode(api("secrets/db-admin")["data"]["password"]).decode()
-        writer = Writer(password, ssl.create_default_context(cafile=self.ca) if self.ca else None)
+        self.connect()
+        writer = self.start_writer()
         writer.call(HOSTS[0], "/cache/put?key=cached&val=kept")
-        writer.start()
         self.roll()
         assert writer.call(HOSTS[0], "/cache/get?key=cached") == "kept"
         passed("a rolling update replaced all pods, at new addresses; the cache survived")
@@ -65,14 +74,43 @@ class Release:
         self.grow()
         self.shrink()
         self.back_up()
+        self.verify(writer)
+
+    def start_writer(self) -> Writer:
+        writer = Writer(password("db-admin"), ssl.create_default_context(cafile=self.ca) if self.ca else None)
+        writer.start()
+        until("a write is acknowledged", lambda: writer.acknowledged)
+        return writer
+
+    def verify(self, writer: Writer) -> None:
         writer.done.set()
         writer.join()
-        redis = ["redis-cli", "--user", "admin", "--pass", password, *(["--tls", "--cacert", self.ca] * bool(self.ca))]
+        login = ["--user", "admin", "--pass", password("db-admin")]
         for host in HOSTS[:3]:
-            assert run(*redis, "-h", host, "mget", *writer.acknowledged).split() == writer.acknowledged
+            assert self.redis(host, *login, "mget", *writer.acknowledged) == writer.acknowledged
         self.admin("level", "raise")
         self.admin("check")
         passed(f"all {len(writer.acknowledged)} acknowledged writes are there, and the replicas are identical")
+
+    def redis(self, host: str, *words: object) -> list[str]:
+        tls = ["--tls", "--cacert", self.ca] if self.ca else []
+        return attempt("redis-cli", "-h", host, *tls, *words).stdout.split()
+
+    def connect(self) -> None:
+        def master(host: str) -> list[str]:
+            return self.redis(host, "-p", 26379, "sentinel", "get-master-addr-by-name", "mymaster")
+
+        until("the Sentinels agree", lambda: [master(host) for host in HOSTS[:3]] in [[[h, "6379"]] * 3 for h in HOSTS])
+        (line,) = (line for line in run("helm", "get", "notes", "db").splitlines() if "redis-cli" in line)
+        assert run("bash", "-c", f"{line} -h {master(HOSTS[0])[0]} set greeting hello") == "OK"
+        passed("all Sentinels name one master, and the line of the notes writes to it")
+
+    def refused(self, reason: str, *arguments: object) -> None:
+        assert attempt("helm", *arguments).returncode != 0
+        assert self.hook_said(reason)
+
+    def hook_said(self, text: str) -> bool:
+        return any(text in log.read_text() for log in self.lab.work.glob("db-prepare-*.log"))
 
     def admin(self, *words: str) -> str:
         return self.kubelet.pods["db-0"].container.exec("raftwood", "admin", *words)
@@ -82,22 +120,21 @@ class Release:
 
     def helm(self, *arguments: object) -> None:
         run("helm", *arguments)
-        run("kubectl", "rollout", "status", "statefulset/db", "--timeout=10m")
+        await_rollout()
 
     def upgrade(self, values: str) -> None:
         self.helm("upgrade", "db", CHART, "--reuse-values", "--set", values)
 
     def create_certificates(self) -> None:
         pki = self.lab.work / "pki"
-        (launcher,) = self.lab.work.glob("root/opt/raftwood/raftwood-*/raftwood")
+        (launcher,) = self.lab.image.root.glob("opt/raftwood/raftwood-*/raftwood")
         nodes = {host.split(".")[0]: host for host in HOSTS}
         run(launcher, "cluster", "new", "--out", pki, "--nodes", ",".join(map("=".join, nodes.items())))
         files = [f"--from-file={pod}.{end}={pki}/nodes/{pod}/node.{end}" for pod in nodes for end in ("crt", "key")]
         run("kubectl", "create", "secret", "generic", "db-tls", f"--from-file={self.ca}", *files)
 
     def install(self) -> None:
-        # Both only save CPU time.
-        values = ["--set", "settings.auth.iterations=1000,settings.node.warm-up=0s"]
+        values = [THRIFT]
         if self.ca:
             self.create_certificates()
             values += ["--set", "tls.secret=db-tls"]
@@ -136,8 +173,7 @@ class Release:
 
     def shrink(self) -> None:
         assert "helm upgrade" in attempt("kubectl", "scale", "statefulset/db", "--replicas=3").stderr
-        assert attempt("helm", "upgrade", "db", CHART, "--reuse-values", "--set", "replicas=3").returncode != 0
-        assert any("db-3 is not drained" in log.read_text() for log in self.lab.work.glob("db-membership-*.log"))
+        self.refused("db-3 is not drained", "upgrade", "db", CHART, "--reuse-values", "--set", "replicas=3")
         assert run("kubectl", "get", "statefulset/db", "-o", "jsonpath={.spec.replicas}") == "4"
         run("kubectl", "scale", "statefulset/db", "--replicas=0", "--dry-run=server")
         self.admin("nodes", "drain", "db-3", "--wait")

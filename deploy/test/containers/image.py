@@ -18,9 +18,9 @@ def stop_cleanly(container: Container) -> None:
 
 
 def single(lab: Lab) -> None:
-    (path,) = lab.config["Volumes"]
+    (path,) = lab.image.config["Volumes"]
     # A new Docker volume gets the owner of this directory.
-    assert (lab.work / "root" / path[1:]).stat().st_uid == 900
+    assert (lab.image.root / path[1:]).stat().st_uid == 900
     mounts = {path: lab.volume("single"), "/dev/shm": lab.volume("shm", 64 << 20)}
     node = Container(lab, "single", {}, mounts, 4 << 30)
     node.start()

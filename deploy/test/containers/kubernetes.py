@@ -12,6 +12,7 @@ import threading
 import time
 import urllib.error
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -69,14 +70,23 @@ def size(quantity: str) -> int:
     return int(quantity[:-2]) << {"Mi": 20, "Gi": 30}[quantity[-2:]]
 
 
-def files(volume: Json) -> dict[str, bytes]:
+def data_of(kind: str, reference: Json) -> dict[str, str]:
+    found = api(f"{kind}/{reference['name']}")
+    assert found or reference.get("optional"), f"a pod needs {kind}/{reference['name']}"
+    return found.get("data", {})
+
+
+def files(volume: Json, metadata: Json) -> dict[str, bytes]:
     if "configMap" in volume:
-        return {name: text.encode() for name, text in api(f"configmaps/{volume['configMap']['name']}")["data"].items()}
+        return {name: text.encode() for name, text in data_of("configmaps", volume["configMap"]).items()}
+    if "downwardAPI" in volume:
+        (item,) = volume["downwardAPI"]["items"]
+        return {item["path"]: metadata["annotations"][item["fieldRef"]["fieldPath"].split("'")[1]].encode()}
     found = {}
     for source in volume["projected"]["sources"]:
-        data = api(f"secrets/{source['secret']['name']}")["data"]
-        for item in source["secret"].get("items") or [{"key": key, "path": key} for key in data]:
-            found[item["path"]] = base64.b64decode(data[item["key"]])
+        if data := data_of("secrets", source["secret"]):
+            for item in source["secret"].get("items") or [{"key": key, "path": key} for key in data]:
+                found[item["path"]] = base64.b64decode(data[item["key"]])
     return found
 
 
@@ -86,6 +96,7 @@ class Pod:
     def __init__(self, lab: Lab, pod: Json) -> None:
         self.name, self.uid, spec = pod["metadata"]["name"], pod["metadata"]["uid"], pod["spec"]
         (self.spec,) = spec["containers"]
+        self.lab, self.manifest = lab, pod
         self.is_job = spec["restartPolicy"] == "Never"
         self.reported: Json = {}
         env: dict[str, str] = {}
@@ -95,25 +106,35 @@ class Pod:
                 env[variable["name"]] = pod[section][field]
             else:
                 env[variable["name"]] = re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], variable["value"])
-        self.volumes = {volume["name"]: self.volume(lab, volume) for volume in spec["volumes"]}
+        self.volumes = {volume["name"]: self.volume(volume) for volume in spec["volumes"]}
         mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in self.spec["volumeMounts"]}
         name = self.name if self.is_job else f"{spec['hostname']}.{spec['subdomain']}.default.svc.cluster.local"
-        self.container = Container(lab, name, env, mounts, size(self.spec["resources"]["limits"]["memory"]))
-        self.container.start(self.spec.get("args"))
+        memory = size(self.spec["resources"]["limits"]["memory"])
+        self.container = Container(lab, name, env, mounts, memory, self.spec["image"])
+        self.start()
 
-    def volume(self, lab: Lab, volume: Json) -> Path:
+    def volume(self, volume: Json) -> Path:
         if "persistentVolumeClaim" in volume:
-            return lab.volume(volume["persistentVolumeClaim"]["claimName"])
-        if "emptyDir" in volume:
-            return lab.volume(f"{self.uid}/{volume['name']}", size(volume["emptyDir"]["sizeLimit"]))
-        directory = lab.volume(f"{self.uid}/{volume['name']}")
-        for name, content in files(volume).items():
-            (directory / name).write_bytes(content)
-            (directory / name).chmod((volume.get("projected") or volume["configMap"])["defaultMode"])
-            shutil.chown(directory / name, group=directory.stat().st_gid)
-        return directory
+            name = volume["persistentVolumeClaim"]["claimName"]
+            claim = api(f"persistentvolumeclaims/{name}")
+            return self.lab.volume(f"{name}-{claim['metadata']['uid']}" if claim else name)
+        limit = size(volume["emptyDir"]["sizeLimit"]) if "emptyDir" in volume else 0
+        return self.lab.volume(f"{self.uid}/{volume['name']}", limit)
+
+    def start(self) -> None:
+        """Starts the container, with what its ConfigMaps and Secrets hold now."""
+        for volume in self.manifest["spec"]["volumes"]:
+            if source := volume.get("projected") or volume.get("configMap") or volume.get("downwardAPI"):
+                directory = self.volumes[volume["name"]]
+                for name, content in files(volume, self.manifest["metadata"]).items():
+                    (directory / name).write_bytes(content)
+                    (directory / name).chmod(source["defaultMode"])
+                    shutil.chown(directory / name, group=directory.stat().st_gid)
+        self.container.start(self.spec.get("args"), self.spec.get("command"))
 
     def probe(self, kind: str) -> bool:
+        if kind not in self.spec:
+            return True
         get = self.spec[kind]["httpGet"]
         (port,) = (port["containerPort"] for port in self.spec["ports"] if port["name"] == get["port"])
         url = f"{get['scheme']}://{self.container.address}:{port}{get['path']}"
@@ -142,17 +163,28 @@ class Kubelet(threading.Thread):
         super().__init__(daemon=True)
         self.lab = lab
         self.pods: dict[str, Pod] = {}
+        # Pods whose state is not reported, so that a rolling update waits for them.
+        self.held: set[str] = set()
 
     def run(self) -> None:
         while True:
             wanted = {pod["metadata"]["uid"]: pod for pod in api("pods")["items"]}
-            for gone in [pod for pod in self.pods.values() if pod.uid not in wanted]:
-                gone.container.stop()
-                run("ip", "netns", "delete", gone.container.address)
-                del self.pods[gone.name]
+            gone = [pod for pod in self.pods.values() if pod.uid not in wanted]
+            with ThreadPoolExecutor() as pool:
+                list(pool.map(self.remove, gone))
+            if gone:
+                # Stopping takes long, so the list is out of date.
+                continue
             for pod in wanted.values():
                 name = pod["metadata"]["name"]
-                if name not in self.pods:
+                # A pod whose image cannot be pulled stays pending.
+                if name not in self.pods and pod["spec"]["containers"][0]["image"] in self.lab.images:
                     self.pods[name] = Pod(self.lab, pod)
-                self.pods[name].report()
+                if name in self.pods and name not in self.held:
+                    self.pods[name].report()
             time.sleep(1)
+
+    def remove(self, pod: Pod) -> None:
+        pod.container.stop(seconds=pod.manifest["spec"]["terminationGracePeriodSeconds"])
+        run("ip", "netns", "delete", pod.container.address)
+        del self.pods[pod.name]

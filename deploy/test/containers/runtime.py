@@ -35,20 +35,27 @@ def passed(what: str) -> None:
     print(time.strftime("%T"), "ok:", what, flush=True)
 
 
+class Image:
+    def __init__(self, archive: Path, directory: Path) -> None:
+        self.root = directory / "root"
+        self.root.mkdir(parents=True)
+        run("tar", "-xf", archive, "-C", directory)
+        (manifest,) = json.loads((directory / "manifest.json").read_text())
+        self.config = json.loads((directory / manifest["Config"]).read_text())["config"]
+        # No layer deletes a file, so tar is enough.
+        for layer in manifest["Layers"]:
+            run("tar", "--numeric-owner", "-xf", directory / layer, "-C", self.root)
+
+
 class Lab:
-    """The image, a bridge, and a hosts file that stands for DNS."""
+    """The images, a bridge, and a hosts file that stands for DNS."""
 
     def __init__(self, work: Path, archive: Path) -> None:
         self.work = work
         self.names = {"localhost": "127.0.0.1"}
         self.numbers = itertools.count(2)
-        run("tar", "-xf", archive, "-C", work)
-        (manifest,) = json.loads((work / "manifest.json").read_text())
-        self.config = json.loads((work / manifest["Config"]).read_text())["config"]
-        (work / "root").mkdir()
-        # No layer deletes a file, so tar is enough.
-        for layer in manifest["Layers"]:
-            run("tar", "--numeric-owner", "-xf", work / layer, "-C", work / "root")
+        self.images: dict[str, Image] = {}
+        self.image = self.load(archive)
         run("mount", "-t", "tmpfs", "tmpfs", "/run")
         run("ip", "-batch", "-", stdin=f"""
             link set lo up
@@ -59,6 +66,12 @@ class Lab:
         (work / "resolv.conf").write_text("nameserver 127.0.0.1\n")
         for name in ("hosts", "resolv.conf"):
             run("mount", "--bind", work / name, f"/etc/{name}")
+
+    def load(self, archive: Path) -> Image:
+        """Makes raftwood-VERSION-image-*.tar available as raftwood:VERSION."""
+        version = archive.name.removeprefix("raftwood-").split("-image-")[0]
+        image = self.images[f"raftwood:{version}"] = Image(archive, self.work / "images" / version)
+        return image
 
     def host(self, name: str) -> str:
         """Makes a network namespace with an address that was never used, which is also its name."""
@@ -81,25 +94,28 @@ class Lab:
         path.mkdir(parents=True, exist_ok=True)
         if tmpfs_bytes:
             run("mount", "-t", "tmpfs", "-o", f"size={tmpfs_bytes},noexec", "tmpfs", path)
-        run("chown", self.config["User"], path)
+        run("chown", self.image.config["User"], path)
         return path
 
 
 class Container:
     """A process of the image: PID 1, the image's user, no capabilities, and nothing writable but its mounts."""
 
-    def __init__(self, lab: Lab, name: str, env: dict[str, str], mounts: dict[str, Path], memory: int = 0) -> None:
-        self.config = lab.config
+    def __init__(
+        self, lab: Lab, name: str, env: dict[str, str], mounts: dict[str, Path], memory: int = 0, tag: str = ""
+    ) -> None:
+        image = lab.images[tag] if tag else lab.image
+        self.config = image.config
         self.address = lab.host(name)
         self.log = lab.work / f"{name.split('.')[0]}.log"
         # The limit is shown as cgroup v2 would show it, but not enforced.
         cgroup = lab.volume(f"cgroup-{self.address}")
         (cgroup / "memory.max").write_text(f"{memory or 'max'}\n")
-        root = lab.work / "root"
+        root = image.root
         self.prefix: list[object] = [
             "nsenter", f"--net=/run/netns/{self.address}", "bwrap", "--unshare-pid", "--as-pid-1", "--clearenv",
             "--unshare-uts", "--hostname", name.split(".")[0], "--cap-add", "ALL",
-            "--ro-bind", root, "/", "--proc", "/proc", "--dev", "/dev", "--chdir", lab.config["WorkingDir"],
+            "--ro-bind", root, "/", "--proc", "/proc", "--dev", "/dev", "--chdir", self.config["WorkingDir"],
         ]
         for file in ("etc/hosts", "etc/resolv.conf"):
             (root / file).touch()
@@ -108,21 +124,22 @@ class Container:
             (root / path[1:]).mkdir(parents=True, exist_ok=True)
             self.prefix += ["--bind", source, path]
         inherited = {key: value for key, value in os.environ.items() if key == "JAVA_TOOL_OPTIONS"}
-        for key, value in (dict(pair.split("=", 1) for pair in lab.config["Env"]) | inherited | env).items():
+        for key, value in (dict(pair.split("=", 1) for pair in self.config["Env"]) | inherited | env).items():
             self.prefix += ["--setenv", key, value]
-        user, group = lab.config["User"].split(":")
+        user, group = self.config["User"].split(":")
         self.prefix += ["setpriv", f"--reuid={user}", f"--regid={group}", "--clear-groups", "--bounding-set=-all"]
 
-    def start(self, arguments: list[str] | None = None) -> None:
-        command = self.prefix + self.config["Entrypoint"] + (arguments or self.config["Cmd"])
+    def start(self, arguments: list[str] | None = None, entrypoint: list[str] | None = None) -> None:
+        arguments = arguments or ([] if entrypoint else self.config["Cmd"])
+        command = [*self.prefix, *(entrypoint or self.config["Entrypoint"]), *arguments]
         with self.log.open("a") as log:
             self.process = subprocess.Popen(list(map(str, command)), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def exec(self, *command: object) -> str:
         return run(*self.prefix, *command)
 
-    def stop(self, by: signal.Signals = signal.SIGTERM) -> int:
+    def stop(self, by: signal.Signals = signal.SIGTERM, seconds: int = 45) -> int:
         if self.process.poll() is None:
             for child in attempt("pgrep", "-P", self.process.pid).stdout.split():
                 os.kill(int(child), by)
-        return self.process.wait(45)
+        return self.process.wait(seconds)

@@ -1,21 +1,34 @@
-{{- define "raftwood.labels" -}}
-app.kubernetes.io/name: raftwood
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{/*
+"helm upgrade --reuse-values" keeps the defaults of the chart that was installed. So every value that the chart of 1.0.0
+did not have may be missing, and so may its parent.
+*/}}
+
+{{- define "raftwood.name" -}}
+{{ .Values.fullnameOverride | default (list .Release.Name .Values.nameOverride | compact | join "-") }}
 {{- end }}
 
-{{/* Selects the nodes, and not the pods of jobs. */}}
-{{- define "raftwood.nodeLabels" -}}
-{{ include "raftwood.labels" . }}
+{{/* Selects the nodes, and not the pods of jobs. A StatefulSet's selector cannot change. */}}
+{{- define "raftwood.selector" -}}
+app.kubernetes.io/name: raftwood
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: node
+{{- end }}
+
+{{- define "raftwood.nodeLabels" -}}
+{{ merge (include "raftwood.selector" . | fromYaml) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "raftwood.labels" -}}
+{{ omit (include "raftwood.nodeLabels" . | fromYaml) "app.kubernetes.io/component" | toYaml }}
 {{- end }}
 
 {{/* The pods' names, separated by spaces. They are also the nodes' names. */}}
 {{- define "raftwood.pods" -}}
-{{ range $i := until (int .Values.replicas) }}{{ if $i }} {{ end }}{{ $.Release.Name }}-{{ $i }}{{ end }}
+{{ range $i := until (int .Values.replicas) }}{{ if $i }} {{ end }}{{ include "raftwood.name" $ }}-{{ $i }}{{ end }}
 {{- end }}
 
 {{- define "raftwood.domain" -}}
-{{ .Release.Name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{ include "raftwood.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
 {{/* All nodes, in the form of cluster.initial-nodes. */}}
@@ -34,84 +47,31 @@ app.kubernetes.io/component: node
 
 {{- define "raftwood.scheme" }}{{ if include "raftwood.tls" . }}https{{ else }}http{{ end }}{{ end }}
 {{- define "raftwood.httpPort" }}{{ if include "raftwood.tls" . }}8443{{ else }}8082{{ end }}{{ end }}
-{{- define "raftwood.adminSecret" }}{{ .Values.auth.secret | default (printf "%s-admin" .Release.Name) }}{{ end }}
-{{- define "raftwood.caSecret" }}{{ .Values.tls.secret | default (printf "%s-0-tls" .Release.Name) }}{{ end }}
+{{- define "raftwood.adminSecret" }}{{ .Values.auth.secret | default (printf "%s-admin" (include "raftwood.name" .)) }}{{ end }}
+{{- define "raftwood.caSecret" }}{{ .Values.tls.secret | default (printf "%s-0-tls" (include "raftwood.name" .)) }}{{ end }}
 
-{{/* What the pods of nodes and jobs share. */}}
-{{- define "raftwood.pod" -}}
-automountServiceAccountToken: false
-enableServiceLinks: false
-imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
-nodeSelector: {{ toJson .Values.nodeSelector }}
-tolerations: {{ toJson .Values.tolerations }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 900
-  runAsGroup: 900
-  fsGroup: 900
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
+{{/* Empty unless the image is known to be of release 1.1 or later. */}}
+{{- define "raftwood.since11" -}}
+{{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.][1-9]" }}true{{ end }}
 {{- end }}
 
-{{- define "raftwood.container" -}}
-name: raftwood
-image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: {drop: [ALL]}
+{{/* Empty without a user for applications. Who brings the admin's Secret may be unable to keep a generated one. */}}
+{{- define "raftwood.appSecret" -}}
+{{- if and (.Values.auth.app).user (include "raftwood.since11" .) }}
+{{- if .Values.auth.app.secret }}{{ .Values.auth.app.secret }}
+{{- else if not .Values.auth.secret }}{{ include "raftwood.name" . }}-app
 {{- end }}
-
-{{/* The variables with which commands log in as admin, and the volume that they name. */}}
-{{- define "raftwood.clientEnv" -}}
-- {name: RAFTWOOD_USER, value: admin}
-- {name: RAFTWOOD_PASSWORD_FILE, value: /run/raftwood/client/password}
-{{- if include "raftwood.tls" . }}
-- {name: RAFTWOOD_CA, value: /run/raftwood/client/ca.crt}
 {{- end }}
 {{- end }}
 
-{{- define "raftwood.clientVolume" -}}
-name: client
-projected:
-  defaultMode: 0440
-  sources:
-    - secret: {name: {{ include "raftwood.adminSecret" . }}, items: [{key: password, path: password}]}
-    {{- if include "raftwood.tls" . }}
-    - secret: {name: {{ include "raftwood.caSecret" . }}, items: [{key: ca.crt, path: ca.crt}]}
-    {{- end }}
+{{/* The same in all templates of one rendering. */}}
+{{- define "raftwood.newAdminPassword" -}}
+{{- $_ := .newAdminPassword | default (randAlphaNum 32) | set . "newAdminPassword" }}
+{{- .newAdminPassword }}
 {{- end }}
 
-{{/* The pod template of a job. Takes a dict: root, args, and optionally a claim to mount at /backups. */}}
-{{- define "raftwood.jobPod" -}}
-{{- $root := .root }}
-{{- $endpoints := list }}
-{{- range include "raftwood.pods" $root | splitList " " }}
-{{- $host := printf "%s.%s" . (include "raftwood.domain" $root) }}
-{{- $endpoints = printf "%s://%s:%s" (include "raftwood.scheme" $root) $host (include "raftwood.httpPort" $root) | append $endpoints }}
-{{- end -}}
-metadata:
-  labels: {{- include "raftwood.labels" $root | nindent 4 }}
-spec:
-  {{- include "raftwood.pod" $root | nindent 2 }}
-  restartPolicy: Never
-  containers:
-    - {{ include "raftwood.container" $root | indent 6 | trim }}
-      args: {{ toJson .args }}
-      env:
-        {{- include "raftwood.clientEnv" $root | nindent 8 }}
-        - {name: RAFTWOOD_ENDPOINTS, value: {{ join "," $endpoints | quote }}}
-        - {name: RAFTWOOD_JAVA_OPTS, value: "-XX:MaxRAMPercentage=70"}
-      resources: {{ toJson $root.Values.jobResources }}
-      volumeMounts:
-        - {name: client, mountPath: /run/raftwood/client, readOnly: true}
-        {{- if .claim }}
-        - {name: backups, mountPath: /backups}
-        {{- end }}
-  volumes:
-    - {{ include "raftwood.clientVolume" $root | indent 6 | trim }}
-    {{- if .claim }}
-    - {name: backups, persistentVolumeClaim: {claimName: {{ quote .claim }}}}
-    {{- end }}
+{{- define "raftwood.serviceAccount" -}}
+{{- with .Values.serviceAccount }}
+{{- if .name }}{{ .name }}{{ else if .create }}{{ include "raftwood.name" $ }}{{ end }}
+{{- end }}
 {{- end }}

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: {{ .Release.Name }}-backup
+  name: {{ include "raftwood.name" . }}-backup
   labels: {{- include "raftwood.labels" . | nindent 4 }}
 spec:
   schedule: {{ quote .Values.backup.schedule }}
@@ -13,6 +13,22 @@ spec:
       # A pod that never starts would hold up all later backups.
       activeDeadlineSeconds: 82800
       template:
-        {{- $args := list "backup" "rotate" "/backups" "--keep" (toString .Values.backup.keep) }}
-        {{- include "raftwood.jobPod" (dict "root" . "args" $args "claim" .Values.backup.claim) | nindent 8 }}
+        metadata:
+          labels: {{- include "raftwood.labels" . | nindent 12 }}
+        spec:
+          {{- include "raftwood.jobPod" . | nindent 10 }}
+          {{- with include "raftwood.serviceAccount" . }}
+          serviceAccountName: {{ quote . }}
+          {{- end }}
+          containers:
+            - {{ include "raftwood.container" . | indent 14 | trim }}
+              args: [backup, rotate, /backups, --keep, {{ quote .Values.backup.keep }}]
+              env: {{- include "raftwood.jobEnv" . | nindent 16 }}
+              resources: {{ toJson .Values.jobResources }}
+              volumeMounts:
+                - {name: client, mountPath: /run/raftwood/client, readOnly: true}
+                - {name: backups, mountPath: /backups}
+          volumes:
+            - {{ include "raftwood.clientVolume" . | indent 14 | trim }}
+            - {name: backups, persistentVolumeClaim: {claimName: {{ quote .Values.backup.claim }}}}
 {{- end }}

@@ -14,9 +14,9 @@ spec:
   dnsNames:
     - {{ . }}.{{ include "raftwood.domain" $ }}
     {{- range list "http" "redis" }}
-    - {{ $.Release.Name }}-{{ . }}
-    - {{ $.Release.Name }}-{{ . }}.{{ $.Release.Namespace }}.svc
-    - {{ $.Release.Name }}-{{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}
+    - {{ include "raftwood.name" $ }}-{{ . }}
+    - {{ include "raftwood.name" $ }}-{{ . }}.{{ $.Release.Namespace }}.svc
+    - {{ include "raftwood.name" $ }}-{{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}
     {{- end }}
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}

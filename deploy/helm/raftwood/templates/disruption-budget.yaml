@@ -1,9 +1,9 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftwood.name" . | quote }}
   labels: {{- include "raftwood.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {{- include "raftwood.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "raftwood.selector" . | nindent 6 }}

@@ -1,16 +1,16 @@
 {{- if .Values.monitoring.enabled }}
-{{- $labels := merge (include "raftwood.labels" . | fromYaml) .Values.monitoring.labels | toJson }}
+{{- $labels := merge (include "raftwood.labels" . | fromYaml) (.Values.monitoring.labels | default dict) | toJson }}
 {{- $secret := required "monitoring.enabled needs monitoring.secret" .Values.monitoring.secret }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftwood.name" . | quote }}
   labels: {{ $labels }}
 spec:
   # The alerts expect the job "raftwood".
   jobLabel: app.kubernetes.io/name
   selector:
-    matchLabels: {{- include "raftwood.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "raftwood.selector" . | nindent 6 }}
   endpoints:
     - port: http
       scheme: {{ include "raftwood.scheme" . }}
@@ -30,7 +30,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftwood.name" . | quote }}
   labels: {{ $labels }}
 spec: {{- .Files.Get "alerts.yml" | fromYaml | toYaml | nindent 2 }}
 {{- end }}

@@ -2,16 +2,16 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftwood.name" . | quote }}
   labels: {{- include "raftwood.labels" . | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "raftwood.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "raftwood.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: {{ include "raftwood.httpPort" . }}}, {port: 6379}]
+    - ports: [{port: {{ include "raftwood.httpPort" . }}}, {port: 6379}, {port: 26379}]
     - ports: [{port: 9082}]
       from:
         - podSelector:
-            matchLabels: {{- include "raftwood.nodeLabels" . | nindent 14 }}
+            matchLabels: {{- include "raftwood.selector" . | nindent 14 }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{- if .Values.scaleGuard }}
-{{- $name := printf "%s.%s.raftwood-scale" .Release.Name .Release.Namespace }}
-# "kubectl scale" and autoscalers would bypass the membership hook. Stopping all nodes is harmless.
+{{- $name := printf "%s.%s.raftwood-scale" (include "raftwood.name" .) .Release.Namespace }}
+# "kubectl scale" and autoscalers would bypass the hook that changes the members. Stopping all nodes is harmless.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,7 +15,7 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [statefulsets/scale]
-        resourceNames: [{{ quote .Release.Name }}]
+        resourceNames: [{{ quote (include "raftwood.name" .) }}]
   validations:
     - expression: "!has(object.spec.replicas) || object.spec.replicas in [0, {{ .Values.replicas }}]"
       message: "change the number of nodes with: helm upgrade --set replicas=N"

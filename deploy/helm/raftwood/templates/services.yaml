@@ -1,30 +1,30 @@
-{{- if and (ne .Values.service.type "ClusterIP") (not (include "raftwood.tls" .)) }}
-{{- fail "a service.type other than ClusterIP needs TLS: passwords would leave the cluster unencrypted" }}
-{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-nodes
+  name: {{ include "raftwood.name" . }}-nodes
   labels: {{- include "raftwood.nodeLabels" . | nindent 4 }}
 spec:
   clusterIP: None
   # Nodes must find each other in order to become ready.
   publishNotReadyAddresses: true
-  selector: {{- include "raftwood.nodeLabels" . | nindent 4 }}
+  selector: {{- include "raftwood.selector" . | nindent 4 }}
   ports:
     - {name: http, port: {{ include "raftwood.httpPort" . }}, appProtocol: {{ include "raftwood.scheme" . }}}
     - {name: raft, port: 9082}
+    {{- if include "raftwood.since11" . }}
+    - {name: sentinel, port: 26379}
+    {{- end }}
 {{- range $name, $port := dict "http" (include "raftwood.httpPort" .) "redis" 6379 }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $.Release.Name }}-{{ $name }}
+  name: {{ include "raftwood.name" $ }}-{{ $name }}
   labels: {{- include "raftwood.labels" $ | nindent 4 }}
   annotations: {{ toJson $.Values.service.annotations }}
 spec:
   type: {{ $.Values.service.type }}
-  selector: {{- include "raftwood.nodeLabels" $ | nindent 4 }}
+  selector: {{- include "raftwood.selector" $ | nindent 4 }}
   ports:
     - {port: {{ $port }}, targetPort: {{ $name }}}
 {{- end }}

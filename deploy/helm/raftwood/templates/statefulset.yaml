@@ -2,29 +2,35 @@
 {{- $scheme := include "raftwood.scheme" . }}
 {{- $port := include "raftwood.httpPort" . }}
 {{- $host := printf "$(RAFTWOOD_NODE_NAME).%s" (include "raftwood.domain" .) }}
-{{- $selector := dict "matchLabels" (include "raftwood.nodeLabels" . | fromYaml) -}}
+{{- $selector := dict "matchLabels" (include "raftwood.selector" . | fromYaml) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftwood.name" . | quote }}
   labels: {{- include "raftwood.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
-  serviceName: {{ .Release.Name }}-nodes
+  serviceName: {{ include "raftwood.name" . }}-nodes
   # No node is ready without the others. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
   selector: {{ toJson $selector }}
   template:
     metadata:
-      labels: {{- include "raftwood.nodeLabels" . | nindent 8 }}
+      {{- $labels := merge dict $selector.matchLabels (.Values.podLabels | default dict) (.Values.commonLabels | default dict) }}
+      labels: {{- toYaml $labels | nindent 8 }}
       annotations:
         # Not of the whole file: a new list of nodes needs no restart.
         checksum/settings: {{ list .Chart.Version .Values.settings | toJson | sha256sum | quote }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       {{- include "raftwood.pod" . | nindent 6 }}
-      terminationGracePeriodSeconds: 45
+      {{- with include "raftwood.serviceAccount" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      terminationGracePeriodSeconds: {{ include "raftwood.gracePeriod" . }}
       affinity:
+        {{- with .Values.affinity }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- if not (hasKey (.Values.affinity | default dict) "podAntiAffinity") }}
         podAntiAffinity:
           {{- $term := dict "topologyKey" .Values.antiAffinity.topologyKey "labelSelector" $selector | toJson }}
           {{- if .Values.antiAffinity.required }}
@@ -32,15 +38,18 @@ spec:
           {{- else }}
           preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ $term }}}]
           {{- end }}
+        {{- end }}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- range . }}
+        - {{ include "raftwood.override" (list (dict "labelSelector" $selector) .) }}
+        {{- end }}
+      {{- end }}
       containers:
         - {{ include "raftwood.container" . | indent 10 | trim }}
           env:
             - {name: RAFTWOOD_NODE_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: RAFTWOOD_RAFT_HOST, value: "{{ $host }}"}
-            {{- if $tls }}
-            - {name: RAFTWOOD_TLS_CERTIFICATE, value: "/run/raftwood/tls/$(RAFTWOOD_NODE_NAME).crt"}
-            - {name: RAFTWOOD_TLS_KEY, value: "/run/raftwood/tls/$(RAFTWOOD_NODE_NAME).key"}
-            {{- end }}
+            {{- include "raftwood.nodeEnv" . | nindent 12 }}
             # For "kubectl exec".
             - {name: RAFTWOOD_ENDPOINTS, value: "{{ $scheme }}://{{ $host }}:{{ $port }}"}
             {{- include "raftwood.clientEnv" . | nindent 12 }}
@@ -49,6 +58,13 @@ spec:
             - {name: http, containerPort: {{ $port }}}
             - {name: redis, containerPort: 6379}
             - {name: raft, containerPort: 9082}
+            {{- if include "raftwood.since11" . }}
+            - {name: sentinel, containerPort: 26379}
+            {{- end }}
+          {{- if .Values.maintenance }}
+          # Process 1 ignores SIGTERM unless it has a handler.
+          command: [bash, -c, "trap exit TERM; sleep infinity & wait"]
+          {{- else }}
           startupProbe:
             httpGet: {path: /livez, port: http, scheme: {{ upper $scheme }}}
             periodSeconds: 2
@@ -58,6 +74,7 @@ spec:
             httpGet: {path: /livez, port: http, scheme: {{ upper $scheme }}}
             timeoutSeconds: 5
             failureThreshold: 6
+          {{- end }}
           readinessProbe:
             httpGet: {path: "/readyz?voter", port: http, scheme: {{ upper $scheme }}}
             periodSeconds: 2
@@ -73,9 +90,13 @@ spec:
             {{- if $tls }}
             - {name: tls, mountPath: /run/raftwood/tls, readOnly: true}
             {{- end }}
+            {{- if include "raftwood.appSecret" . }}
+            - {name: app, mountPath: /run/raftwood/app, readOnly: true}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{ .Values.storage.cacheSize }}}}
-        - {name: config, configMap: {name: {{ .Release.Name }}}}
+        - {name: config, configMap: {name: {{ include "raftwood.name" . | quote }}}}
         - {{ include "raftwood.clientVolume" . | indent 10 | trim }}
         {{- if $tls }}
         - name: tls
@@ -90,6 +111,13 @@ spec:
               {{- end }}
               {{- end }}
         {{- end }}
+        {{- with include "raftwood.appSecret" . }}
+        - name: app
+          projected:
+            defaultMode: 0440
+            sources: [{secret: {name: {{ quote . }}, items: [{key: password, path: password}]}}]
+        {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

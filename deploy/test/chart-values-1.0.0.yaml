@@ -1,0 +1,44 @@
+# The defaults of the chart of 1.0.0, which "helm upgrade --reuse-values" keeps. Do not change them.
+image:
+  repository: raftwood
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+replicas: 3
+scaleGuard: true
+clusterDomain: cluster.local
+settings: {}
+env: []
+resources:
+  requests: {cpu: 500m, memory: 2Gi}
+  limits: {memory: 2Gi}
+jobResources:
+  requests: {cpu: 100m, memory: 256Mi}
+  limits: {memory: 1Gi}
+storage:
+  size: 20Gi
+  className: ""
+  cacheSize: 320Mi
+antiAffinity:
+  required: true
+  topologyKey: kubernetes.io/hostname
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+service:
+  type: ClusterIP
+  annotations: {}
+networkPolicy: true
+auth:
+  secret: ""
+tls:
+  secret: ""
+  issuerRef: {}
+monitoring:
+  enabled: false
+  secret: ""
+  labels: {}
+backup:
+  claim: ""
+  schedule: "17 2 * * *"
+  keep: 7
