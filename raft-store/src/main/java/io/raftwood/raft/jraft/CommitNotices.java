@@ -29,12 +29,13 @@ final class CommitNotices {
     this.client = client;
   }
 
-  /** If this node leads, followers are to learn that {@code index} is committed. Apply thread. */
-  void announce(long index) {
+  /** If this node leads, followers are to learn that {@code index} is committed. */
+  synchronized void announce(long index) {
     if (index <= wanted || !node.isLeader(false)) {
       return;
     }
     wanted = index;
+    client.suspendPacing();
     Configuration configuration = node.knownConfiguration();
     List<PeerId> peers = new ArrayList<>(configuration.getPeers());
     peers.addAll(configuration.getLearners());

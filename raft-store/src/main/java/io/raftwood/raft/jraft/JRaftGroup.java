@@ -96,8 +96,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             contained);
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
-    BatchDelay.Alarm alarm =
-        (nanos, task) -> runtime.ticker().schedule(task, nanos, TimeUnit.NANOSECONDS);
+    BatchDelay.Alarm alarm = runtime.alarm();
     proposals =
         new ProposalQueue(
             spec.group(),

@@ -71,7 +71,8 @@ final class JRaftNodeHandle {
             new GroupStateMachine(spec, state, files, role, node::announce, factory::load),
             runtime.servesCli()),
         guard,
-        factory::load);
+        factory::load,
+        runtime.alarm());
     log = factory.log();
     snapshots = factory.snapshots();
     snapshotTaker =

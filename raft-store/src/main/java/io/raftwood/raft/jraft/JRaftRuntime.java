@@ -26,6 +26,7 @@ import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.GuardedVoteProcessor;
 import io.raftwood.raft.jraft.request.ReadIndexProcessor;
 import io.raftwood.raft.jraft.request.TransferAnnouncement;
+import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.time.WallClocks;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -180,6 +181,11 @@ public final class JRaftRuntime implements AutoCloseable {
   /** Runs short periodic work of the replicas; tasks must not block. */
   public ScheduledExecutorService ticker() {
     return ticker;
+  }
+
+  /** Rings on the {@link #ticker}. */
+  BatchDelay.Alarm alarm() {
+    return (nanos, task) -> ticker.schedule(task, nanos, TimeUnit.NANOSECONDS);
   }
 
   /** Where messages of other nodes are served; tasks may read from the disk. */

@@ -81,7 +81,7 @@ final class OutgoingEntries {
   }
 
   /** Only the last entry of a message can be a placeholder. */
-  private static int hiddenBytes(AppendEntriesRequest request) {
+  static int hiddenBytes(AppendEntriesRequest request) {
     int count = request.getEntriesCount();
     if (count == 0
         || request.getEntries(count - 1).getDataLen() != LargeEntries.PLACEHOLDER_BYTES) {

@@ -13,6 +13,7 @@ import io.raftwood.raft.jraft.patch.PatchedNode;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
+import io.raftwood.raft.queue.BatchDelay;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -41,12 +42,17 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
    *
    * @throws IllegalStateException when it cannot start; the log says why
    */
-  void start(NodeOptions options, ElectionGuard guard, LongFunction<Optional<LogEntry>> log) {
+  void start(
+      NodeOptions options,
+      ElectionGuard guard,
+      LongFunction<Optional<LogEntry>> log,
+      BatchDelay.Alarm alarm) {
     if (!init(options)) {
       throw new IllegalStateException("JRaft's node " + getNodeId() + " does not start; see above");
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.loadsFrom(log);
+    client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, alarm));
     client.stands(guard::mayStand);
     CommitNotices made = new CommitNotices(this, client);
     client.afterEntries(made::look);
@@ -55,6 +61,14 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
 
   void announce(long index) {
     notices.ifPresent(started -> started.announce(index));
+  }
+
+  /** The follower's reads wait until it has applied the index, and more of them will follow. */
+  @Override
+  public void gaveReadIndex() {
+    if (notices.isPresent() && client.suspendPacing()) {
+      announce(commitIndex());
+    }
   }
 
   /** Tells {@code retention} of the snapshots that this node offers, and of what follows them. */

@@ -34,9 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -51,12 +49,13 @@ import java.util.function.Predicate;
 final class ReplicationClient extends BoltRpcClient {
   private final Set<Install> installs = ConcurrentHashMap.newKeySet();
   private final Map<Endpoint, Endpoint> bulk = new ConcurrentHashMap<>();
-  private final Map<Endpoint, OutgoingEntries> outgoing = new ConcurrentHashMap<>();
+  private final Map<Endpoint, FollowerAppends> outgoing = new ConcurrentHashMap<>();
   private final AtomicLong toldCommitted = new AtomicLong();
   private volatile AtomicLong toldClock = new AtomicLong(QueryClock.UNKNOWN);
   private volatile ReplicatorGroup replicators;
   private volatile Predicate<RequestVoteRequest> mayStand = request -> false;
   private volatile LogRetention retention;
+  private volatile AppendPacer.Leader pace = AppendPacer.Leader.UNPACED;
   private volatile Runnable afterEntries = () -> {};
   private volatile AppendLimits limits = new AppendLimits();
 
@@ -85,6 +84,20 @@ final class ReplicationClient extends BoltRpcClient {
   /** Where large entries are loaded from; until then none can be sent. */
   void loadsFrom(LongFunction<Optional<LogEntry>> entries) {
     log = entries;
+  }
+
+  /** Paces the followers that get their first append from now on. */
+  void paceBy(AppendPacer.Leader leader) {
+    pace = leader;
+  }
+
+  /** {@link AppendPacer#suspend} for all followers; true if it is for any. */
+  boolean suspendPacing() {
+    boolean delayed = false;
+    for (FollowerAppends follower : outgoing.values()) {
+      delayed |= follower.pacer().suspend();
+    }
+    return delayed;
   }
 
   /** Whether entries for {@code follower} wait to be sent. */
@@ -175,8 +188,8 @@ final class ReplicationClient extends BoltRpcClient {
     if (request instanceof AppendEntriesRequest append) {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
       InvokeCallback replied = observed(append, callback);
-      if (append.hasData()) {
-        append(endpoint, append, context, replied, timeoutMillis);
+      if (append.hasData() || append.getEntriesCount() > 0) {
+        appendsTo(endpoint, timeoutMillis).pacer().add(append, replied);
       } else {
         super.invokeAsync(endpoint, request, context, replied, timeoutMillis);
       }
@@ -250,23 +263,16 @@ final class ReplicationClient extends BoltRpcClient {
     return new RemotingException("not asked for: this replica hears a leader");
   }
 
-  private void append(
-      Endpoint endpoint,
-      AppendEntriesRequest request,
-      InvokeContext context,
-      InvokeCallback callback,
-      long timeoutMillis)
-      throws InterruptedException, RemotingException {
-    if (!super.checkConnection(bulk(endpoint))) {
-      // Connecting here would delay the heartbeats: the replicator is locked.
-      throw new RemotingException("not connected yet");
-    }
-    outgoing
-        .computeIfAbsent(endpoint, peer -> new OutgoingEntries(peer, index -> log.apply(index)))
-        .add(
-            request,
-            new Entries(
-                bulk(endpoint), request.getData().size(), context, callback, timeoutMillis));
+  /** JRaft gives all appends the same timeout. */
+  private FollowerAppends appendsTo(Endpoint follower, long timeoutMillis) {
+    return outgoing.computeIfAbsent(
+        follower,
+        peer ->
+            new FollowerAppends(
+                new BulkLink(bulk(peer), timeoutMillis),
+                limits,
+                new OutgoingEntries(peer, index -> log.apply(index)),
+                pace));
   }
 
   private void install(
@@ -280,7 +286,7 @@ final class ReplicationClient extends BoltRpcClient {
     try {
       super.invokeAsync(bulk(endpoint), request, context, install, timeoutMillis);
     } catch (InterruptedException | RemotingException | RuntimeException e) {
-      install.over();
+      installs.remove(install);
       throw e;
     }
   }
@@ -381,24 +387,8 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** A reply that is tracked until it arrives. */
-  private abstract static class Awaited extends PendingResponse {
-    Awaited(InvokeCallback callback) {
-      super(callback);
-    }
-
-    /** Called when the reply has arrived or the request has failed. */
-    abstract void over();
-
-    @Override
-    public void complete(Object result, Throwable failure) {
-      over();
-      callback.complete(result, failure);
-    }
-  }
-
   /** The reply to an InstallSnapshot request. */
-  private final class Install extends Awaited {
+  private final class Install extends PendingResponse {
     private final Endpoint follower;
 
     Install(Endpoint follower, InvokeCallback callback) {
@@ -408,33 +398,19 @@ final class ReplicationClient extends BoltRpcClient {
     }
 
     @Override
-    void over() {
+    public void complete(Object result, Throwable failure) {
       installs.remove(this);
+      callback.complete(result, failure);
     }
   }
 
-  /** An append with entries, and its reply. */
-  private final class Entries extends Awaited implements OutgoingEntries.Message {
+  private final class BulkLink implements FollowerAppends.Link {
     private final Endpoint follower;
-    private final InvokeContext context;
     private final long timeoutMillis;
-    private final long queuedBytes;
-    private final AtomicReference<Runnable> whenOver;
 
-    Entries(
-        Endpoint follower,
-        long queuedBytes,
-        InvokeContext context,
-        InvokeCallback callback,
-        long timeoutMillis) {
-      super(callback);
+    BulkLink(Endpoint follower, long timeoutMillis) {
       this.follower = follower;
-      this.context = context;
       this.timeoutMillis = timeoutMillis;
-      this.queuedBytes = queuedBytes;
-      // The message is on the heap from now on, even while it waits behind a large entry.
-      limits.sending(queuedBytes);
-      whenOver = new AtomicReference<>(() -> limits.sent(queuedBytes));
     }
 
     @Override
@@ -443,44 +419,15 @@ final class ReplicationClient extends BoltRpcClient {
     }
 
     @Override
-    public void send(AppendEntriesRequest request, Runnable over) {
-      long bytes = request.getData().size();
-      long millis = timeoutMillis + limits.sending(bytes - queuedBytes);
-      whenOver.set(
-          () -> {
-            limits.sent(bytes);
-            over.run();
-          });
-      try {
-        ReplicationClient.super.invokeAsync(follower, request, context, this, millis);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        fail(e);
-      } catch (RemotingException | RuntimeException e) {
-        fail(e);
-      }
+    public void send(AppendEntriesRequest request, InvokeCallback callback, long extraMillis)
+        throws InterruptedException, RemotingException {
+      ReplicationClient.super.invokeAsync(
+          follower, request, null, callback, timeoutMillis + extraMillis);
     }
 
     @Override
-    void over() {
-      whenOver.getAndSet(() -> {}).run();
-    }
-
-    @Override
-    public void complete(Object result, Throwable failure) {
-      super.complete(result, failure);
+    public void replied() {
       afterEntries.run();
-    }
-
-    /** Fails on JRaft's reply thread, because the sending thread has locked the replicator. */
-    @Override
-    public void fail(Exception failure) {
-      try {
-        executor().execute(() -> complete(null, failure));
-      } catch (RejectedExecutionException e) {
-        // The replica has stopped.
-        over();
-      }
     }
   }
 }

@@ -47,6 +47,30 @@ class CommitNoticesIT {
     }
   }
 
+  /** After a stream of writes, one follower lacks entries and both lack the commit index. */
+  @Test
+  void pacedFollowersServeReadsWithoutAHeartbeat() {
+    JRaftGroupSettings slow = JRaftGroupIT.settings(Duration.ofHours(2));
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, slow)) {
+      reachLastFounder(cluster);
+      JRaftGroup leader = cluster.replica(cluster.awaitLeader());
+      long index = 0;
+      for (int i = 0; i < 200; i++) {
+        index =
+            leader
+                .propose(ReplicaCalls.command("key", "value"), ReplicaCalls.deadline())
+                .join()
+                .index();
+      }
+      for (int number = 1; number < 3; number++) {
+        JRaftGroup follower = cluster.replica(number);
+        follower.hold(ReplicaCalls.deadline(), Runnable::run).join().close();
+        assertThat(follower.status().appliedIndex()).isGreaterThanOrEqualTo(index);
+      }
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
   /** It may start after the election, and the leader would try again only in an hour. */
   private static void reachLastFounder(InProcessCluster cluster) {
     ReplicaNode first = cluster.replica(0).node();

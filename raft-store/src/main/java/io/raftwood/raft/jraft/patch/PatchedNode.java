@@ -137,6 +137,14 @@ public class PatchedNode extends NodeImpl {
                 && ReadConfirmation.beginAtOnce(this, reads, request, done));
   }
 
+  /** Called when a follower is sent a read index; must not wait. */
+  public void gaveReadIndex() {}
+
+  /** Like {@link #getLastCommittedIndex}, but does not wait for the node's lock. */
+  protected final long commitIndex() {
+    return ReadConfirmation.COMMITTED.of(this).getLastCommittedIndex();
+  }
+
   /** Runs {@code attempt} under JRaft's read lock; false if the lock is not free. */
   protected final boolean ifFree(BooleanSupplier attempt) {
     if (!readLock.tryLock()) {

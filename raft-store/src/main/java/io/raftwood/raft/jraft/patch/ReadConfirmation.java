@@ -30,8 +30,7 @@ final class ReadConfirmation {
   private static final PrivateField<ConfigurationEntry> CONFIGURATION =
       new PrivateField<>(NodeImpl.class, "conf");
   private static final PrivateField<Long> TERM = new PrivateField<>(NodeImpl.class, "currTerm");
-  private static final PrivateField<BallotBox> COMMITTED =
-      new PrivateField<>(NodeImpl.class, "ballotBox");
+  static final PrivateField<BallotBox> COMMITTED = new PrivateField<>(NodeImpl.class, "ballotBox");
   private static final PrivateField<LogManager> LOG =
       new PrivateField<>(NodeImpl.class, "logManager");
   private static final PrivateField<ReplicatorGroup> REPLICATORS =

@@ -27,9 +27,7 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   @Override
   public Message processRequest0(
       RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
-    Responder reply =
-        new Responder(
-            done, replica instanceof ReadIndexClock.Source source ? source : OptionalLong::empty);
+    Responder reply = new Responder(done, replica);
     if (replica instanceof PatchedNode node && node.handleAtOnce(request, reply)) {
       return null;
     }
@@ -45,10 +43,10 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   /** Sends the read index, or why there is none. */
   private static final class Responder extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final RpcRequestClosure done;
-    private final ReadIndexClock.Source clock;
+    private final RaftServerService replica;
 
-    Responder(RpcRequestClosure done, ReadIndexClock.Source clock) {
-      this.clock = clock;
+    Responder(RpcRequestClosure done, RaftServerService replica) {
+      this.replica = replica;
       this.done = done;
     }
 
@@ -57,7 +55,13 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
       if (getResponse() == null) {
         done.run(status);
       } else {
-        OptionalLong millis = clock.leaderMillis();
+        if (replica instanceof PatchedNode node) {
+          node.gaveReadIndex();
+        }
+        OptionalLong millis =
+            replica instanceof ReadIndexClock.Source clock
+                ? clock.leaderMillis()
+                : OptionalLong.empty();
         done.sendResponse(
             millis.isPresent()
                 ? ReadIndexClock.add(getResponse(), millis.getAsLong())
