@@ -46,9 +46,11 @@ public record Awaited(int database, Bytes key, Kind kind, Bytes detail)
 
   /** The memory that waiting for all of {@code awaited} takes. */
   public static long bytes(List<Awaited> awaited) {
-    return awaited.stream()
-        .mapToLong(one -> OVERHEAD + one.key.length() + (long) one.detail.length())
-        .sum();
+    long bytes = 0;
+    for (Awaited one : awaited) {
+      bytes += OVERHEAD + one.key.length() + (long) one.detail.length();
+    }
+    return bytes;
   }
 
   @Override

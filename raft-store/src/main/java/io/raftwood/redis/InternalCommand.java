@@ -3,6 +3,7 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRange;
 import java.util.List;
 
@@ -49,6 +50,19 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
                       Settle::outcomes,
                       g -> new Outcome(g.varint(Outcome::serial), g.varint(Outcome::delivered)))));
 
+  /** The feature level of {@link #TAKE_AND_SETTLE}. */
+  public static final int TAKE_AND_SETTLE_LEVEL = FeatureLevel.RELEASE_1_1;
+
+  /** Replies as {@link #TAKE}, with the reply to {@link #SETTLE} as a third element. */
+  public static final InternalCommand<TakeAndSettle> TAKE_AND_SETTLE =
+      new InternalCommand<>(
+          "receipt.take+settle",
+          f ->
+              new TakeAndSettle(
+                  f.field(TakeAndSettle::take, TAKE.layout()),
+                  f.count(TakeAndSettle::slotEpoch, 0, Integer.MAX_VALUE),
+                  f.field(TakeAndSettle::settle, SETTLE.layout())));
+
   /** Replies as {@link #SETTLE}. */
   public static final InternalCommand<Reclaim> RECLAIM =
       new InternalCommand<>(
@@ -92,6 +106,13 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
    * @param outcomes by descending serial, so that elements are put back in their original order
    */
   public record Settle(ReceiptOwner owner, long floor, List<Outcome> outcomes) {}
+
+  /**
+   * A take that also removes earlier receipts, which then need no log entry of their own.
+   *
+   * @param slotEpoch of the cluster; a group whose slots have changed since settles nothing
+   */
+  public record TakeAndSettle(Take take, int slotEpoch, Settle settle) {}
 
   /**
    * The outcome of a take.

@@ -1,6 +1,7 @@
 package io.raftwood.server.route;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.Sharding;
@@ -16,15 +17,38 @@ import io.raftwood.routing.RequestRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The client for requests to whole data groups, through the router. */
-public record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
-    implements ReplicatedKvGroups.Client {
+public final class DataGroupClient implements ReplicatedKvGroups.Client {
+  private final RequestRouter router;
+  private final ClusterDirectory cluster;
+
+  /** Most Redis commands ask for the groups, which change only with the map. */
+  private volatile Known known = new Known(Optional.empty(), List.of());
+
+  private record Known(Optional<ClusterMap> map, List<KvGroups.Group> groups) {}
+
+  public DataGroupClient(RequestRouter router, ClusterDirectory cluster) {
+    this.router = router;
+    this.cluster = cluster;
+  }
+
   @Override
   public List<KvGroups.Group> groups() {
-    return cluster.routingMap().stream()
-        .flatMap(map -> map.dataGroups().stream().map(group -> group(group, map.sharding())))
+    Optional<ClusterMap> map = cluster.routingMap();
+    Known last = known;
+    if (!last.map().equals(map)) {
+      last = new Known(map, map.map(DataGroupClient::groupsOf).orElse(List.of()));
+      known = last;
+    }
+    return last.groups();
+  }
+
+  private static List<KvGroups.Group> groupsOf(ClusterMap map) {
+    return map.dataGroups().stream()
+        .map(group -> group(group, map.sharding()))
         .sorted(Comparator.comparingInt(group -> group.slots().from()))
         .toList();
   }

@@ -12,6 +12,7 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -27,6 +28,9 @@ public sealed class FoundStream permits StoredStream {
 
   /** The kind of the rows within groups, by the group's serial number. */
   static final int IN_GROUPS = 2;
+
+  /** So few of the newest entries are read where they are buffered. */
+  private static final int SHORT_WALK = 128;
 
   final FoundObject object;
   long length;
@@ -98,26 +102,56 @@ public sealed class FoundStream permits StoredStream {
     return id.next().filter(from -> !ids(from, StreamId.MAX, false, any -> false)).isPresent();
   }
 
+  /** As {@link #hasEntryAfter}, but mostly without a cursor, and so at another price. */
+  public boolean endsAfter(StreamId id) {
+    return id.isBefore(counters.lastId()) && (has(counters.lastId()) || hasEntryAfter(id));
+  }
+
+  /** Walks over the entries after {@code id}. It may end after {@code wanted} of them. */
+  public void entriesAfter(StreamId id, long wanted, Predicate<Entry> more) {
+    rowsAfter(id, wanted, (found, row) -> more.test(Entry.read(found, reader(row.value()))));
+  }
+
+  /** Like {@link #entriesAfter}, but reads only the IDs. */
+  public void idsAfter(StreamId id, long wanted, Predicate<StreamId> more) {
+    rowsAfter(id, wanted, (found, row) -> more.test(found));
+  }
+
+  private void rowsAfter(StreamId id, long wanted, BiPredicate<StreamId, StorageCursor> more) {
+    Function<KeyRange, StorageCursor> open =
+        wanted <= SHORT_WALK
+            ? range -> object.view().first(range, false, (int) wanted)
+            : scan(false);
+    id.next().ifPresent(from -> rows(from, StreamId.MAX, open, more));
+  }
+
+  private Function<KeyRange, StorageCursor> scan(boolean backward) {
+    return backward ? object.view()::scanBackward : object.view()::scan;
+  }
+
   /** Walks over the entries from {@code from} to {@code to}, both included. */
   public boolean entries(StreamId from, StreamId to, boolean backward, Predicate<Entry> more) {
-    return rows(from, to, backward, (id, row) -> more.test(Entry.read(id, reader(row.value()))));
+    return rows(
+        from, to, scan(backward), (id, row) -> more.test(Entry.read(id, reader(row.value()))));
   }
 
   /** Like {@link #entries}, but reads only the IDs. */
   public boolean ids(StreamId from, StreamId to, boolean backward, Predicate<StreamId> more) {
-    return rows(from, to, backward, (id, row) -> more.test(id));
+    return rows(from, to, scan(backward), (id, row) -> more.test(id));
   }
 
   private boolean rows(
-      StreamId from, StreamId to, boolean backward, BiPredicate<StreamId, StorageCursor> more) {
+      StreamId from,
+      StreamId to,
+      Function<KeyRange, StorageCursor> open,
+      BiPredicate<StreamId, StorageCursor> more) {
     StreamId least = from.max(firstId);
     StreamId most = to.min(counters.lastId());
     if (length == 0 || most.isBefore(least)) {
       return true;
     }
     KeyRange range = KeyRange.of(key(least), behind(key(most)));
-    try (StorageCursor rows =
-        backward ? object.view().scanBackward(range) : object.view().scan(range)) {
+    try (StorageCursor rows = open.apply(range)) {
       while (rows.next()) {
         if (!more.test(StreamId.read(new ByteReader(ObjectKeys.suffixOf(rows.key()))), rows)) {
           return false;

@@ -21,9 +21,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * A blocking call on its client's node. It probes for data, waits for its turn at the leader, takes
- * the data, and waits again if another call was faster. It survives periods without a leader.
- * Confined to the caller's thread, except for {@link #isBlocked} and {@link #unblock}.
+ * A blocking call on its client's node. It probes for data, waits for its turn at the leader if
+ * others may be ahead of it, takes the data, and waits again if another call was faster. It
+ * survives periods without a leader. Confined to the caller's thread, except for {@link #isBlocked}
+ * and {@link #unblock}.
  */
 public final class BlockedCall {
   private static final long RETRY_MILLIS = 100;
@@ -41,6 +42,7 @@ public final class BlockedCall {
 
   private final Blocking node;
   private final Caller caller;
+  private final List<DatabaseKey> keys;
   private final CompletableFuture<BlockingReply> result = new CompletableFuture<>();
   private final long sinceNanos = System.nanoTime();
 
@@ -63,6 +65,7 @@ public final class BlockedCall {
     this.node = node;
     this.call = call;
     this.caller = caller;
+    this.keys = Footprint.of(call.command()).keys();
   }
 
   /** Starts the call. The future completes on the caller's thread, and fails as a request can. */
@@ -117,7 +120,11 @@ public final class BlockedCall {
       attempt();
     } else {
       owedTry = readiness.number() == InternalCommand.Readiness.IN_TURN.ordinal();
-      waitOn();
+      if (owedTry && node.hasNoWaits(keys)) {
+        attempt();
+      } else {
+        waitOn();
+      }
     }
   }
 
@@ -131,10 +138,12 @@ public final class BlockedCall {
     } else if (!endsEarly()) {
       NodeWaits.Wait entered =
           wait.orElseGet(
-              () -> new NodeWaits.Wait(node.nextId(), sinceNanos, call.awaited(), new News()));
+              () ->
+                  new NodeWaits.Wait(
+                      node.nextId(), sinceNanos, call.awaited(), call.isOrdered(), new News()));
       wait = Optional.of(entered);
       idle.set(true);
-      node.addWait(entered, keys());
+      node.addWait(entered, keys, caller.executor());
     }
   }
 
@@ -168,7 +177,7 @@ public final class BlockedCall {
     if (call.effect() == BlockingCall.Effect.READS) {
       ask(call.command(), this::foundNoReceipt, failure -> retry(failure, this::attempt));
     } else {
-      new Take().send();
+      new Take().start();
     }
   }
 
@@ -198,12 +207,39 @@ public final class BlockedCall {
   /** The take with one serial, resent until its outcome is known. */
   private final class Take {
     private final NodeReceipts receipts = node.receipts();
-    private final long serial = receipts.begin(keys());
+    private final long serial = receipts.begin(keys);
     private final Deadline lastTry = Deadline.after(ASKING_AGAIN);
     private Optional<Throwable> doubt = Optional.empty();
 
-    void send() {
-      ask(call.take(node.self(), serial, wait.isPresent()), this::replied, this::failed);
+    void start() {
+      Optional<NodeReceipts.Settlement> carried = receipts.toCarry(keys.get(0));
+      if (carried.isEmpty()) {
+        send();
+      } else {
+        ask(
+            call.take(node.self(), serial, wait.isPresent(), carried),
+            reply -> repliedCarrying(carried.get(), reply),
+            this::failed);
+      }
+    }
+
+    private void send() {
+      ask(
+          call.take(node.self(), serial, wait.isPresent(), Optional.empty()),
+          this::replied,
+          this::failed);
+    }
+
+    private void repliedCarrying(NodeReceipts.Settlement carried, RedisReply reply) {
+      if (!(reply instanceof RedisReply.Array taken)) {
+        // The receipts of other calls must not make this one exceed a limit.
+        send();
+        return;
+      }
+      if (taken.replies().get(2).equals(new RedisReply.Number(1))) {
+        receipts.settled(carried);
+      }
+      replied(reply);
     }
 
     private void replied(RedisReply reply) {
@@ -244,7 +280,7 @@ public final class BlockedCall {
       if (doubt.isEmpty()) {
         receipts.unused(serial);
         retry(failure, BlockedCall.this::attempt);
-      } else if (isTransient(failure) && asksAgain() && !node.areParted(keys())) {
+      } else if (isTransient(failure) && asksAgain() && !node.areParted(keys)) {
         var unused = later(RETRY_MILLIS, this::send);
       } else {
         giveUp();
@@ -255,7 +291,7 @@ public final class BlockedCall {
     private void giveUp() {
       receipts.putBack(serial);
       boolean undone = call.effect() == BlockingCall.Effect.POPS;
-      if (undone && node.areParted(keys())) {
+      if (undone && node.areParted(keys)) {
         attempt();
       } else if (!undone || !endsEarly()) {
         fail(doubt.orElseThrow());
@@ -281,25 +317,27 @@ public final class BlockedCall {
     }
 
     @Override
-    public void woken() {
-      whenIdle(BlockedCall.this::attempt);
+    public boolean woken(Runnable sent) {
+      return whenIdle(
+          () -> {
+            guarded(BlockedCall.this::attempt);
+            sent.run();
+          });
     }
 
     /** A call that is not idle updates the leader itself when its request ends. */
-    private void whenIdle(Runnable step) {
-      if (idle.compareAndSet(true, false)) {
+    private boolean whenIdle(Runnable step) {
+      boolean wasIdle = idle.compareAndSet(true, false);
+      if (wasIdle) {
         onThread(step);
       }
+      return wasIdle;
     }
   }
 
   /** The data group of the call's keys, if they have one. Thread-safe. */
   public Optional<String> group() {
-    return node.groupOf(keys());
-  }
-
-  private List<DatabaseKey> keys() {
-    return Footprint.of(call.command()).keys();
+    return node.groupOf(keys);
   }
 
   private void ask(RedisCommand command, Consumer<RedisReply> then, Consumer<Throwable> failed) {
@@ -352,6 +390,6 @@ public final class BlockedCall {
 
   private void leave() {
     timer.ifPresent(scheduled -> scheduled.cancel(false));
-    wait.ifPresent(entered -> node.removeWait(entered.id()));
+    wait.ifPresent(entered -> node.removeWait(entered.id(), caller.executor()));
   }
 }

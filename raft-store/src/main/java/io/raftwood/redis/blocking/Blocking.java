@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -28,11 +29,16 @@ public final class Blocking implements PeerService {
   private static final long TICK_MILLIS = 100;
   private static final long SWEEP_MILLIS = 1000;
 
+  /** With more waits, about 2,000 keys, one task could hold up an I/O thread. */
+  private static final long FEW_WAITS_BYTES = 1 << 20;
+
   private final BlockingHost host;
   private final ReceiptOwner self;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1, Daemons.named("blocking"), new ThreadPoolExecutor.DiscardPolicy());
+  private final WaitTasks tasks =
+      new WaitTasks(thread, () -> waitBytes() <= FEW_WAITS_BYTES && !thread.isShutdown());
   private final LeaderWaits led;
   private final WaitRouter waits;
   private final NodeReceipts receipts;
@@ -46,11 +52,10 @@ public final class Blocking implements PeerService {
   public Blocking(BlockingHost host, boolean putsBack) {
     this.host = host;
     this.self = new ReceiptOwner(host.locator().self(), new SecureRandom().nextLong());
-    this.led = new LeaderWaits(host, this::execute, System::nanoTime);
+    this.led = new LeaderWaits(host, tasks, System::nanoTime);
     this.waits =
-        new WaitRouter(
-            host, group -> new NodeWaits(host, self, group, this::execute, System::nanoTime));
-    this.receipts = new NodeReceipts(host, self, this::execute);
+        new WaitRouter(host, group -> new NodeWaits(host, self, group, tasks, System::nanoTime));
+    this.receipts = new NodeReceipts(host, self, this::execute, System::nanoTime);
     thread.setRemoveOnCancelPolicy(true);
     every(TICK_MILLIS, this::tick);
     every(SWEEP_MILLIS, new ReceiptSweeper(host, this::execute, putsBack)::sweep);
@@ -61,7 +66,7 @@ public final class Blocking implements PeerService {
   }
 
   /** The executor would swallow an exception, and never run a periodic task again. */
-  private static Runnable logged(Runnable task) {
+  static Runnable logged(Runnable task) {
     return () -> {
       try {
         task.run();
@@ -71,7 +76,7 @@ public final class Blocking implements PeerService {
     };
   }
 
-  void execute(Runnable task) {
+  private void execute(Runnable task) {
     thread.execute(logged(task));
   }
 
@@ -80,9 +85,12 @@ public final class Blocking implements PeerService {
   }
 
   private void tick() {
-    led.tick();
-    waits.tick();
-    receipts.settle();
+    tasks.execute(led::tick);
+    tasks.execute(waits::tick);
+    if (!receipts.isSettled()) {
+      receipts.settleOverdue();
+      var unused = schedule(NodeReceipts.OVERDUE.toMillis(), receipts::settleOverdue);
+    }
   }
 
   ReceiptOwner self() {
@@ -93,12 +101,17 @@ public final class Blocking implements PeerService {
     return lastId.incrementAndGet();
   }
 
-  void addWait(NodeWaits.Wait wait, List<DatabaseKey> keys) {
-    execute(() -> waits.add(wait, keys));
+  void addWait(NodeWaits.Wait wait, List<DatabaseKey> keys, Executor caller) {
+    tasks.executeOn(caller, () -> waits.add(wait, keys));
   }
 
-  void removeWait(long id) {
-    execute(() -> waits.remove(id));
+  void removeWait(long id, Executor caller) {
+    tasks.executeOn(caller, () -> waits.remove(id));
+  }
+
+  /** Whether this node leads the group of {@code keys}, and knows that nobody waits for them. */
+  boolean hasNoWaits(List<DatabaseKey> keys) {
+    return groupOf(keys).filter(group -> led.hasNoWaits(group, self, keys)).isPresent();
   }
 
   NodeReceipts receipts() {
@@ -131,10 +144,10 @@ public final class Blocking implements PeerService {
           .orElseGet(
               () ->
                   CompletableFuture.supplyAsync(
-                      () -> WaitMessage.Verdict.LAYOUT.encode(led.update(update)), thread));
+                      () -> WaitMessage.Verdict.LAYOUT.encode(led.update(update)), tasks));
     }
     if (message instanceof WaitMessage.Wake wake && wake.start() == self.start()) {
-      execute(() -> waits.wake(wake.group(), wake.ids()));
+      tasks.execute(() -> waits.wake(wake.group(), wake.ids()));
     }
     return CompletableFuture.completedFuture(WaitMessage.RECEIVER.encode(self));
   }

@@ -22,11 +22,19 @@ import java.util.stream.IntStream;
  *
  * @param timeoutMillis 0 = never
  * @param awaited without repetitions
+ * @param takesOne whether it takes no more than one element or entry
  */
 public record BlockingCall(
-    GenericCommand command, Effect effect, long timeoutMillis, List<Awaited> awaited) {
+    GenericCommand command,
+    Effect effect,
+    long timeoutMillis,
+    List<Awaited> awaited,
+    boolean takesOne) {
   /** Most {@linkplain Awaited#bytes memory} for the wait of one call. */
   static final long BYTES_MAX = 8 << 20;
+
+  /** A leader handles large messages on several threads, so they can overtake each other. */
+  private static final int ORDERED_BYTES_MAX = 2 << 10;
 
   /** The effect of a call on the data that it finds. */
   public enum Effect {
@@ -69,7 +77,8 @@ public record BlockingCall(
             // Sorted, repetitions are found without hashing a long group name once for each key.
             .sorted()
             .distinct()
-            .toList());
+            .toList(),
+        inGroup && read.count() == 1 && read.keys().size() == 1);
   }
 
   /** This {@code XREAD} with each {@code $} fixed, by the reply to its {@link #probe}. */
@@ -100,7 +109,17 @@ public record BlockingCall(
         pop.sources().stream()
             .distinct()
             .map(key -> new Awaited(command.invocation().database(), key, kind, Bytes.EMPTY))
-            .toList());
+            .toList(),
+        pop.count().orElse(1) == 1);
+  }
+
+  /** Whether its wait can be {@linkplain WaitMessage.Entry ordered}. */
+  boolean isOrdered() {
+    int bytes = 0;
+    for (Bytes argument : command.invocation().arguments()) {
+      bytes += 1 + argument.length();
+    }
+    return takesOne && bytes <= ORDERED_BYTES_MAX;
   }
 
   /** The read that tells whether the call has to wait. */
@@ -109,10 +128,14 @@ public record BlockingCall(
   }
 
   /** The write that executes the call and leaves a receipt. */
-  GenericCommand take(ReceiptOwner owner, long serial, boolean woken) {
+  GenericCommand take(
+      ReceiptOwner owner, long serial, boolean woken, Optional<NodeReceipts.Settlement> carried) {
     InternalCommand.Take take =
         new InternalCommand.Take(owner, serial, woken, command.invocation().arguments());
-    return internal(InternalCommand.TAKE, take, command.flags());
+    return carried
+        .map(due -> new InternalCommand.TakeAndSettle(take, due.slotEpoch(), due.command()))
+        .map(both -> internal(InternalCommand.TAKE_AND_SETTLE, both, command.flags()))
+        .orElseGet(() -> internal(InternalCommand.TAKE, take, command.flags()));
   }
 
   private <T> GenericCommand internal(InternalCommand<T> kind, T fields, Set<CommandFlag> flags) {

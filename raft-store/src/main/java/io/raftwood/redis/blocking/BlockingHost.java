@@ -66,6 +66,10 @@ public record BlockingHost(
 
   /** The group that has all of {@code keys}, if one does. */
   Optional<String> groupOf(List<DatabaseKey> keys) {
+    List<KvGroups.Group> all = groups.groups();
+    if (all.size() == 1) {
+      return Optional.of(all.get(0).name());
+    }
     return groups
         .groupOf(keys.get(0))
         .filter(group -> keys.stream().allMatch(ownedBy(group)))
@@ -89,6 +93,11 @@ public record BlockingHost(
     return replicas
         .find(group)
         .filter(replica -> replica.leads() && replica.level() >= GenericCommand.FIRST_LEVEL);
+  }
+
+  /** Whether a replica here shows that {@code group} has reached the feature {@code level}. */
+  boolean hasLevel(String group, int level) {
+    return replicas.find(group).filter(replica -> replica.level() >= level).isPresent();
   }
 
   CompletableFuture<Bytes> send(String node, WaitMessage message) {

@@ -1,6 +1,7 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
@@ -12,15 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
  * The waits of all nodes in the groups that this node leads. They are in memory only: a node whose
- * waits are lost is told so, and sends them again. Confined to the thread {@code blocking}, except
- * for the listener methods.
+ * waits are lost is told so, and sends them again. Confined to {@link WaitTasks}, except for the
+ * listener methods.
  */
 final class LeaderWaits implements BlockingHost.Listener {
   /** The memory for all waits. */
@@ -30,7 +30,7 @@ final class LeaderWaits implements BlockingHost.Listener {
   private static final long SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final BlockingHost host;
-  private final Executor thread;
+  private final WaitTasks tasks;
   private final LongSupplier nanos;
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
   private final AtomicBoolean wakeScheduled = new AtomicBoolean();
@@ -46,9 +46,9 @@ final class LeaderWaits implements BlockingHost.Listener {
     long heardNanos;
   }
 
-  LeaderWaits(BlockingHost host, Executor thread, LongSupplier nanos) {
+  LeaderWaits(BlockingHost host, WaitTasks tasks, LongSupplier nanos) {
     this.host = host;
-    this.thread = thread;
+    this.tasks = tasks;
     this.nanos = nanos;
   }
 
@@ -57,13 +57,25 @@ final class LeaderWaits implements BlockingHost.Listener {
     return bytes;
   }
 
+  /**
+   * Whether no call waits for {@code keys}. A new leader cannot tell before it has got the waits of
+   * its own node, {@code self}. Thread-safe.
+   */
+  boolean hasNoWaits(String group, ReceiptOwner self, List<DatabaseKey> keys) {
+    Group led = groups.get(group);
+    return led != null
+        && led.sessions().containsKey(self)
+        && keys.stream().noneMatch(key -> led.queues().hasWaits(key.database(), key.name()))
+        && host.led(group).isPresent();
+  }
+
   WaitMessage.Verdict update(WaitMessage.Update update) {
     if (host.led(update.group()).isEmpty()) {
       return WaitMessage.Verdict.BEGIN_AGAIN;
     }
     Group group =
         groups.computeIfAbsent(
-            update.group(), name -> new Group(name, new WaitQueues(), new HashMap<>()));
+            update.group(), name -> new Group(name, new WaitQueues(), new ConcurrentHashMap<>()));
     if (!isNext(group.sessions().get(update.owner()), update)) {
       return WaitMessage.Verdict.BEGIN_AGAIN;
     }
@@ -106,7 +118,8 @@ final class LeaderWaits implements BlockingHost.Listener {
     }
     bytes = after;
     long arrival = session.heardNanos - TimeUnit.MICROSECONDS.toNanos(entry.ageMicros());
-    WaitQueues.Wait wait = new WaitQueues.Wait(owner, entry.id(), entry.awaited(), arrival);
+    WaitQueues.Wait wait =
+        new WaitQueues.Wait(owner, entry.id(), entry.awaited(), arrival, entry.ordered());
     session.waits.put(entry.id(), wait);
     group.queues().add(wait);
     return true;
@@ -143,7 +156,7 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   private void scheduleWake() {
     if (wakeScheduled.compareAndSet(false, true)) {
-      thread.execute(
+      tasks.execute(
           () -> {
             wakeScheduled.set(false);
             groups.values().forEach(this::wake);
@@ -165,7 +178,7 @@ final class LeaderWaits implements BlockingHost.Listener {
     return host.replicas()
         .find(group.name())
         .flatMap(
-            replica -> BlockingHost.read(replica, InternalCommand.COUNT.with(awaited, 0), thread))
+            replica -> BlockingHost.read(replica, InternalCommand.COUNT.with(awaited, 0), tasks))
         .<Long>map(reply -> reply instanceof RedisReply.Number count ? count.number() : 1L)
         .orElse(1L);
   }
@@ -182,7 +195,7 @@ final class LeaderWaits implements BlockingHost.Listener {
                     scheduleWake();
                   }
                 },
-                thread);
+                tasks);
   }
 
   /** Drops what is stale, and passes on turns that were not used. */

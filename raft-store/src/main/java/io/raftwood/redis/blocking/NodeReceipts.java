@@ -3,8 +3,11 @@ package io.raftwood.redis.blocking;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +17,27 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
  * The takes that this node has sent, until their receipts are gone. Serials are unique across
- * groups, since a split moves a receipt with its key. Thread-safe.
+ * groups, since a split moves a receipt with its key. Thread-safe, except that {@link
+ * #settleOverdue} needs the thread {@code blocking}.
  */
 final class NodeReceipts {
+  /** How long an outcome waits for a take to carry it. */
+  static final Duration OVERDUE = Duration.ofMillis(50);
+
+  /** The least time between two takes that carry outcomes to one group. */
+  static final Duration CARRY_PAUSE = Duration.ofMillis(15);
+
   private static final int OUTCOMES_MAX = 2000;
 
   private final BlockingHost host;
   private final ReceiptOwner self;
   private final Executor thread;
+  private final LongSupplier nanos;
 
   /** The unsettled takes, by serial. */
   private final NavigableMap<Long, Take> open = new TreeMap<>();
@@ -33,10 +45,16 @@ final class NodeReceipts {
   /** Takes of which a copy may still be in flight, and has to be fenced off by the floor. */
   private final NavigableMap<Long, Take> inDoubt = new TreeMap<>();
 
-  /** The groups with a settle command in flight. */
+  /** The groups with a settle command in flight. Confined to {@link #thread}. */
   private final Set<String> sending = new HashSet<>();
 
+  /** When a take was last offered the outcomes of each group. */
+  private final Map<String, Long> carriedNanos = new HashMap<>();
+
   private long nextSerial = 1;
+
+  /** What to tell the group that has the {@code owned} keys at {@code slotEpoch}. */
+  record Settlement(InternalCommand.Settle command, Predicate<DatabaseKey> owned, int slotEpoch) {}
 
   /** A sent take. If a split separates its keys, any of their groups may have its receipt. */
   private static final class Take {
@@ -44,6 +62,7 @@ final class NodeReceipts {
     private List<DatabaseKey> keys;
 
     private OptionalLong outcome = OptionalLong.empty();
+    private long outcomeNanos;
 
     Take(List<DatabaseKey> keys) {
       this.keys = keys;
@@ -60,10 +79,11 @@ final class NodeReceipts {
     }
   }
 
-  NodeReceipts(BlockingHost host, ReceiptOwner self, Executor thread) {
+  NodeReceipts(BlockingHost host, ReceiptOwner self, Executor thread, LongSupplier nanos) {
     this.host = host;
     this.self = self;
     this.thread = thread;
+    this.nanos = nanos;
   }
 
   /**
@@ -86,13 +106,15 @@ final class NodeReceipts {
 
   /** The client was sent the reply that the receipt of {@code revision} holds. */
   synchronized void delivered(long serial, long revision) {
-    open.get(serial).outcome = OptionalLong.of(revision);
+    Take take = open.get(serial);
+    take.outcome = OptionalLong.of(revision);
+    take.outcomeNanos = nanos.getAsLong();
   }
 
   /** The client will not get what the take may have popped. */
   void putBack(long serial) {
     delivered(serial, 0);
-    thread.execute(this::settle);
+    thread.execute(() -> settle(Duration.ZERO));
   }
 
   /** Whether the groups have been told all that is known. */
@@ -100,36 +122,64 @@ final class NodeReceipts {
     return open.isEmpty() && inDoubt.isEmpty();
   }
 
-  /** Tells the groups the outcomes that are known, if there are any. */
-  void settle() {
-    if (!isSettled()) {
-      int slotEpoch = host.groups().slotEpoch();
-      host.groups().groups().forEach(group -> settle(group, slotEpoch));
+  /**
+   * The outcomes for a take of {@code key} to carry. Unless {@link #settled} follows, they are sent
+   * again.
+   */
+  Optional<Settlement> toCarry(DatabaseKey key) {
+    int slotEpoch = host.groups().slotEpoch();
+    return host.groups()
+        .groupOf(key)
+        .filter(group -> startsCarryPause(group.name()))
+        .filter(group -> host.hasLevel(group.name(), InternalCommand.TAKE_AND_SETTLE_LEVEL))
+        .flatMap(group -> next(host.ownedBy(group), slotEpoch, Duration.ZERO));
+  }
+
+  private synchronized boolean startsCarryPause(String group) {
+    long now = nanos.getAsLong();
+    Long last = carriedNanos.get(group);
+    boolean starts = last == null || now - last >= CARRY_PAUSE.toNanos();
+    if (starts) {
+      carriedNanos.put(group, now);
+    }
+    return starts;
+  }
+
+  /** Tells the groups the outcomes that no take has carried in time. */
+  void settleOverdue() {
+    settle(OVERDUE);
+  }
+
+  private void settle(Duration age) {
+    int slotEpoch = host.groups().slotEpoch();
+    for (KvGroups.Group group : host.groups().groups()) {
+      if (!sending.contains(group.name())) {
+        next(host.ownedBy(group), slotEpoch, age).ifPresent(due -> send(group, due));
+      }
     }
   }
 
-  private void settle(KvGroups.Group group, int slotEpoch) {
-    Predicate<DatabaseKey> owned = host.ownedBy(group);
-    next(group.name(), owned)
-        .ifPresent(
-            settle -> {
-              var unused =
-                  host.write(
-                          group.slots().from(),
-                          slotEpoch,
-                          InternalCommand.SETTLE.with(settle, 0),
-                          thread)
-                      .whenCompleteAsync(
-                          (finished, failure) -> replied(group.name(), owned, settle, finished),
-                          thread);
-            });
+  /** After a failure, the outcomes are sent again at the next tick. */
+  private void send(KvGroups.Group group, Settlement due) {
+    sending.add(group.name());
+    Invocation command = InternalCommand.SETTLE.with(due.command(), 0);
+    var unused =
+        host.write(group.slots().from(), due.slotEpoch(), command, thread)
+            .whenCompleteAsync(
+                (finished, failure) -> {
+                  sending.remove(group.name());
+                  if (failure == null && finished) {
+                    settled(due);
+                  }
+                },
+                thread);
   }
 
-  private synchronized Optional<InternalCommand.Settle> next(
-      String group, Predicate<DatabaseKey> owned) {
-    if (sending.contains(group)) {
-      return Optional.empty();
-    }
+  /** Empty unless an outcome has this {@code age}, or a take has to be fenced off. */
+  private synchronized Optional<Settlement> next(
+      Predicate<DatabaseKey> owned, int slotEpoch, Duration age) {
+    long dueNanos = nanos.getAsLong() - age.toNanos();
+    boolean due = false;
     List<InternalCommand.Outcome> outcomes = new ArrayList<>();
     long floor = nextSerial;
     for (Map.Entry<Long, Take> entry : open.descendingMap().entrySet()) {
@@ -137,35 +187,32 @@ final class NodeReceipts {
       if (!take.concerns(owned)) {
         continue;
       }
+      due |= take.outcome.isPresent() && take.outcomeNanos - dueNanos <= 0;
       if (take.outcome.isPresent() && outcomes.size() < OUTCOMES_MAX) {
         outcomes.add(new InternalCommand.Outcome(entry.getKey(), take.outcome.getAsLong()));
       } else {
         floor = entry.getKey();
       }
     }
-    if (outcomes.isEmpty()
-        && inDoubt.headMap(floor).values().stream().noneMatch(take -> take.concerns(owned))) {
+    if (!due && inDoubt.headMap(floor).values().stream().noneMatch(take -> take.concerns(owned))) {
       return Optional.empty();
     }
-    sending.add(group);
-    return Optional.of(new InternalCommand.Settle(self, floor, outcomes));
+    return Optional.of(
+        new Settlement(new InternalCommand.Settle(self, floor, outcomes), owned, slotEpoch));
   }
 
-  /** {@code finished} is null after a failure; the command is then resent at the next tick. */
-  private void replied(
-      String group, Predicate<DatabaseKey> owned, InternalCommand.Settle settle, Boolean finished) {
+  /** The group has done all of {@code settlement}. */
+  void settled(Settlement settlement) {
+    InternalCommand.Settle settle = settlement.command();
+    Predicate<DatabaseKey> owned = settlement.owned();
     synchronized (this) {
-      sending.remove(group);
-      if (!Boolean.TRUE.equals(finished)) {
-        return;
-      }
       for (InternalCommand.Outcome outcome : settle.outcomes()) {
         open.computeIfPresent(outcome.serial(), (serial, take) -> take.told(owned) ? null : take);
       }
       inDoubt.headMap(settle.floor()).values().removeIf(take -> take.told(owned));
     }
     if (settle.outcomes().size() == OUTCOMES_MAX) {
-      settle();
+      thread.execute(() -> settle(Duration.ZERO));
     }
   }
 }

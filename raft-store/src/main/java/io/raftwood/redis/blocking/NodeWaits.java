@@ -3,6 +3,7 @@ package io.raftwood.redis.blocking;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The waits of this node's clients in one group, kept registered with its current leader. Confined
- * to the thread {@code blocking}.
+ * to {@link WaitTasks}.
  */
 final class NodeWaits {
   /** The interval at which an idle node confirms its waits to the leader. */
@@ -42,10 +43,11 @@ final class NodeWaits {
   /** Whether the last update failed, so that the next one waits for a tick. */
   private boolean pausing;
 
-  /** One blocked call. */
-  record Wait(long id, long sinceNanos, List<Awaited> awaited, Listener listener) {}
+  /** One blocked call; {@code ordered} as in {@link WaitMessage.Entry}. */
+  record Wait(
+      long id, long sinceNanos, List<Awaited> awaited, boolean ordered, Listener listener) {}
 
-  /** Receives the events of a wait, on the thread {@code blocking}. */
+  /** Receives the events of a wait. */
   interface Listener {
     /** The wait is queued at the leader. */
     void queued();
@@ -53,8 +55,13 @@ final class NodeWaits {
     /** The leader has no memory for the wait. */
     void refused();
 
-    /** The wait's turn has come. It must now end, or be {@linkplain #add added} again. */
-    void woken();
+    /**
+     * The wait's turn has come. It must now end, or be {@linkplain #add added} again. Thread-safe.
+     *
+     * @param sent is run once the call has sent its request, on the call's thread
+     * @return false if the call was not idle; then {@code sent} is not run
+     */
+    boolean woken(Runnable sent);
   }
 
   NodeWaits(
@@ -70,19 +77,43 @@ final class NodeWaits {
   void add(Wait wait) {
     waits.put(wait.id(), wait);
     unsent.put(wait.id(), wait);
-    send(false);
+    sendSoon();
   }
 
   void remove(long id) {
     unsent.remove(id);
     if (waits.remove(id) != null && (leader.isPresent() || sending)) {
       ended.add(id);
-      send(false);
+      sendSoon();
+    }
+  }
+
+  /** Behind the tasks that are queued, whose changes can go into the same update. */
+  private void sendSoon() {
+    if (unsent.size() + ended.size() == 1) {
+      thread.execute(() -> send(false));
     }
   }
 
   void wake(List<Long> ids) {
-    ids.forEach(id -> tell(id, Listener::woken));
+    List<Listener> ordered = new ArrayList<>();
+    for (long id : ids) {
+      Wait wait = waits.get(id);
+      if (wait != null && wait.ordered()) {
+        ordered.add(wait.listener());
+      } else if (wait != null) {
+        wait.listener().woken(() -> {});
+      }
+    }
+    wakeInOrder(ordered.iterator());
+  }
+
+  /** The calls may be on different threads, so each wakes the next once it has sent its take. */
+  private static void wakeInOrder(Iterator<Listener> calls) {
+    boolean woken = false;
+    while (!woken && calls.hasNext()) {
+      woken = calls.next().woken(() -> wakeInOrder(calls));
+    }
   }
 
   private void tell(long id, Consumer<Listener> news) {
@@ -131,12 +162,14 @@ final class NodeWaits {
 
   private List<WaitMessage.Entry> takeUnsent() {
     List<WaitMessage.Entry> entries = new ArrayList<>();
+    boolean mayOrder = host.hasLevel(group, WaitMessage.ORDERED_LEVEL);
     long bytes = 0;
     for (var each = unsent.values().iterator(); each.hasNext() && bytes < UPDATE_BYTES; ) {
       Wait wait = each.next();
       each.remove();
       long age = TimeUnit.NANOSECONDS.toMicros(Math.max(0, sentNanos - wait.sinceNanos()));
-      entries.add(new WaitMessage.Entry(wait.id(), age, wait.awaited()));
+      entries.add(
+          new WaitMessage.Entry(wait.id(), age, wait.awaited(), mayOrder && wait.ordered()));
       bytes += Awaited.bytes(wait.awaited());
     }
     return entries;

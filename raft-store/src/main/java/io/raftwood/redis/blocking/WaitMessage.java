@@ -2,45 +2,64 @@ package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.List;
 
 /** The messages of the kind {@code WAITS}; {@code docs/internals/formats} has their bytes. */
 sealed interface WaitMessage {
+  /** The feature level from which a wait may be {@linkplain Entry ordered}. */
+  int ORDERED_LEVEL = FeatureLevel.RELEASE_1_1;
+
   Layout<Long> ID = f -> f.varint(id -> id);
 
   /** The reply to {@link Wake} and {@link WhichStart}. */
   Layout<ReceiptOwner> RECEIVER = Layout.inFormat(1, ReceiptOwner.LAYOUT);
 
-  Layout<Entry> ENTRY =
-      f ->
-          new Entry(
-              f.varint(Entry::id),
-              f.varint(Entry::ageMicros),
-              f.list(Entry::awaited, Awaited.LAYOUT));
+  Layout<WaitMessage> FORMAT_1 = variants(false);
 
+  Layout<WaitMessage> FORMAT_2 = variants(true);
+
+  /** Format 2 is only for an update with an ordered wait. */
   Layout<WaitMessage> LAYOUT =
-      Layout.inFormat(
-          1,
-          Variants.of(WaitMessage.class)
-              .add(
-                  1,
-                  Update.class,
-                  f ->
-                      new Update(
-                          f.field(Update::owner, ReceiptOwner.LAYOUT),
-                          f.text(Update::group),
-                          f.varint(Update::sequence),
-                          f.flag(Update::first),
-                          f.list(Update::waiting, ENTRY),
-                          f.list(Update::ended, ID)))
-              .add(
-                  2,
-                  Wake.class,
-                  f -> new Wake(f.u64(Wake::start), f.text(Wake::group), f.list(Wake::ids, ID)))
-              .add(3, WhichStart.class, f -> new WhichStart())
-              .exhaustive());
+      f ->
+          f.field(
+              message -> message, f.count(WaitMessage::format, 1, 2) == 1 ? FORMAT_1 : FORMAT_2);
+
+  private static int format(WaitMessage message) {
+    return message instanceof Update update && update.waiting().stream().anyMatch(Entry::ordered)
+        ? 2
+        : 1;
+  }
+
+  private static Layout<WaitMessage> variants(boolean withOrder) {
+    Layout<Entry> entry =
+        f ->
+            new Entry(
+                f.varint(Entry::id),
+                f.varint(Entry::ageMicros),
+                f.list(Entry::awaited, Awaited.LAYOUT),
+                withOrder && f.flag(Entry::ordered));
+    return Variants.of(WaitMessage.class)
+        .add(
+            1,
+            Update.class,
+            f ->
+                new Update(
+                    f.field(Update::owner, ReceiptOwner.LAYOUT),
+                    f.text(Update::group),
+                    f.varint(Update::sequence),
+                    f.flag(Update::first),
+                    f.list(Update::waiting, entry),
+                    f.list(Update::ended, ID)))
+        .add(
+            2,
+            Wake.class,
+            f -> new Wake(f.u64(Wake::start), f.text(Wake::group), f.list(Wake::ids, ID)))
+        .add(3, WhichStart.class, f -> new WhichStart())
+        .exhaustive();
+  }
 
   /**
    * From a node to the leader of a group; one at a time. The reply is a {@link Verdict}.
@@ -58,8 +77,13 @@ sealed interface WaitMessage {
       List<Long> ended)
       implements WaitMessage {}
 
-  /** A wait. Its age gives it the same place at any leader. */
-  record Entry(long id, long ageMicros, List<Awaited> awaited) {}
+  /**
+   * A wait. Its age gives it the same place at any leader.
+   *
+   * @param ordered whether it takes one element, and its node sends the takes of such waits in the
+   *     order of a {@link Wake}
+   */
+  record Entry(long id, long ageMicros, List<Awaited> awaited, boolean ordered) {}
 
   /**
    * The reply to an {@link Update}.

@@ -23,12 +23,13 @@ import java.util.function.ToLongFunction;
 
 /**
  * The waits on the keys of one group, in the order of their arrival, as its leader keeps them.
- * Single-threaded, except for {@link #touch}.
+ * Single-threaded, except for {@link #touch} and {@link #hasWaits}.
  */
 final class WaitQueues {
   /**
-   * While a key has fewer elements, its waits are served one after another, so that the oldest gets
-   * the first element. With more, throughput matters, and as many are woken as there are elements.
+   * While a key has fewer elements, only waits whose takes keep their order are woken together, so
+   * that the oldest gets the first element. With more, throughput matters, and as many are woken as
+   * there are elements.
    */
   static final int BACKLOG = 16;
 
@@ -95,26 +96,39 @@ final class WaitQueues {
     final long id;
     final List<Awaited> awaited;
     private final long arrivalNanos;
+    private final boolean ordered;
     private long number;
     private boolean woken;
 
-    Wait(ReceiptOwner owner, long id, List<Awaited> awaited, long arrivalNanos) {
+    Wait(ReceiptOwner owner, long id, List<Awaited> awaited, long arrivalNanos, boolean ordered) {
       this.owner = owner;
       this.id = id;
       this.awaited = awaited;
       this.arrivalNanos = arrivalNanos;
+      this.ordered = ordered;
+    }
+
+    /** Whether its take follows that of {@code older} if both are woken together. */
+    private boolean staysBehind(Wait older) {
+      return ordered && older.ordered && owner.equals(older.owner);
     }
   }
 
   void add(Wait wait) {
     wait.number = added++;
     for (Awaited awaited : wait.awaited) {
-      queues
-          .computeIfAbsent(Name.of(awaited), name -> new HashMap<>(2))
-          .computeIfAbsent(queueOf(awaited), same -> new TreeSet<>(ORDER))
-          .add(Place.of(wait, awaited));
+      NavigableSet<Place> queue =
+          queues
+              .computeIfAbsent(Name.of(awaited), name -> new HashMap<>(2))
+              .computeIfAbsent(queueOf(awaited), same -> new TreeSet<>(ORDER));
+      Place place = Place.of(wait, awaited);
+      queue.add(place);
+      Place ahead = queue.lower(place);
+      // Behind a wait that still sleeps, there is nothing to look for.
+      if (ahead == null || ahead.call.woken) {
+        stirred.add(queueOf(awaited));
+      }
     }
-    stirQueues(wait);
   }
 
   /** {@code wait} was woken and found nothing. It keeps its place. */
@@ -138,6 +152,10 @@ final class WaitQueues {
           });
     }
     stirQueues(wait);
+  }
+
+  boolean hasWaits(int database, Bytes key) {
+    return queues.containsKey(new Name(database, key));
   }
 
   /** Marks a key as changed, and returns whether it has waits. Thread-safe. */
@@ -207,11 +225,18 @@ final class WaitQueues {
   }
 
   private void wakeTakers(Set<Place> queue, long available, Consumer<Wait> wake) {
-    long left = available < BACKLOG ? Math.min(available, 1) : available;
+    boolean inOrder = available < BACKLOG;
+    long left = available;
+    Wait previous = null;
     for (Iterator<Place> places = queue.iterator(); left > 0 && places.hasNext(); ) {
       Wait wait = places.next().call;
+      boolean hasTurn = turns.containsKey(wait);
+      if (inOrder && (hasTurn || previous != null && !wait.staysBehind(previous))) {
+        return;
+      }
       if (!wait.woken) {
         wake.accept(wait);
+        previous = wait;
       }
       left -= turns.containsKey(wait) ? 1 : 0;
     }

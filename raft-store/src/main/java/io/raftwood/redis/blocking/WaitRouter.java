@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /**
  * Keeps each wait of this node's clients in the group that has its keys, also after a split.
- * Confined to the thread {@code blocking}.
+ * Confined to {@link WaitTasks}.
  */
 final class WaitRouter {
   private final BlockingHost host;
@@ -38,7 +38,7 @@ final class WaitRouter {
       remove(wait.id());
     }
     if (group.isEmpty()) {
-      wait.listener().woken();
+      wait.listener().woken(() -> {});
       return;
     }
     waits.put(wait.id(), new Placed(wait, keys, group.get()));

@@ -93,10 +93,13 @@ final class WorkerAllowance {
       return false;
     }
     List<Bytes> call = generic.invocation().arguments();
-    return Draining.repeats(
-        name(command).equals(InternalCommand.TAKE.name())
-            ? InternalCommand.TAKE.layout().decode(call.get(1)).call()
-            : call);
+    String name = name(command);
+    if (name.equals(InternalCommand.TAKE.name())) {
+      call = InternalCommand.TAKE.layout().decode(call.get(1)).call();
+    } else if (name.equals(InternalCommand.TAKE_AND_SETTLE.name())) {
+      call = InternalCommand.TAKE_AND_SETTLE.layout().decode(call.get(1)).take().call();
+    }
+    return Draining.repeats(call);
   }
 
   private static boolean removesElements(RedisCommand call) {

@@ -7,7 +7,6 @@ import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * The arguments of a blocking command on lists or sorted sets.
@@ -116,10 +115,12 @@ public record BlockingPop(
 
   private static End end(Arguments arguments, ObjectType type) {
     String option = arguments.option();
-    return Stream.of(End.values())
-        .filter(end -> end.type() == type && end.name().equalsIgnoreCase(option))
-        .findFirst()
-        .orElseThrow(arguments::syntaxError);
+    for (End end : End.values()) {
+      if (end.type() == type && end.name().equalsIgnoreCase(option)) {
+        return end;
+      }
+    }
+    throw arguments.syntaxError();
   }
 
   /** Rounds up: the shortest timeout must not become 0, which is for ever. */

@@ -7,9 +7,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.CommandTable;
@@ -17,6 +22,7 @@ import io.raftwood.redis.store.RedisStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -33,14 +39,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Blocking calls at three nodes, while leaders change, answers get lost and nodes die. */
 class BlockedCallTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final ReceiptOwner OWNER = new ReceiptOwner("n2", 7);
 
   /** Puts the key {@code q} into the child, and leaves {@code p} in the parent. */
   private static final int CUT = Slot.of(Bytes.utf8("q"));
 
-  private final ExecutorService ioThread = Executors.newSingleThreadExecutor();
+  private final List<ExecutorService> ioThreads =
+      Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
+  private int connections;
   private InMemoryBlocking cluster = new InMemoryBlocking(true);
 
   private final class Client implements Caller {
+    private final Executor ioThread = ioThreads.get(connections++ % ioThreads.size());
     private final RedisStore store;
     private final BlockedCall call;
     private final CompletableFuture<BlockingReply> response;
@@ -96,7 +106,7 @@ class BlockedCallTest {
   @AfterEach
   void stop() {
     cluster.close();
-    ioThread.shutdownNow();
+    ioThreads.forEach(ExecutorService::shutdownNow);
   }
 
   private static String text(RedisReply reply) {
@@ -130,6 +140,99 @@ class BlockedCallTest {
     awaitSettled("");
     assertThat(clients.get(3).call.isBlocked()).isTrue();
     assertThat(cluster.takes()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n1, blpop p q 0, rpush q job%d",
+    "n2, blmove q r left left 0, rpush q job%d",
+    "n1, bzpopmin z 0, zadd z 1 job%d",
+    "n2, xreadgroup group g c count 1 block 0 streams s >, xadd s * f job%d"
+  })
+  void theOldestWaitsOfANodeAreServedInOrderByOneCommit(String node, String pop, String push) {
+    cluster.call("xgroup create s g $ mkstream");
+    List<Client> clients =
+        Stream.generate(() -> new Client(node, pop).blocked()).limit(10).toList();
+    CompletableFuture<Void> commit = new CompletableFuture<>();
+    for (int i = 0; i < 8; i++) {
+      cluster.nextTake(write -> () -> write.get().thenCombine(commit, (done, any) -> done));
+    }
+
+    cluster.call(
+        "eval "
+            + IntStream.range(0, 8)
+                .mapToObj(i -> "redis.call('" + push.formatted(i).replace(" ", "','") + "')")
+                .collect(Collectors.joining(";"))
+            + " 0");
+
+    Await.until(LIMIT, () -> "all takes are in flight", () -> cluster.takes() == 8);
+    commit.complete(null);
+    IntStream.range(0, 8).forEach(i -> assertThat(clients.get(i).reply()).contains("job" + i));
+    assertThat(cluster.takes()).isEqualTo(8);
+    assertThat(cluster.messages())
+        .map(WaitMessage.LAYOUT::decode)
+        .filteredOn(WaitMessage.Wake.class::isInstance)
+        .hasSize(1);
+  }
+
+  @Test
+  void olderNodesGetOnlyMessagesThatTheyKnow() {
+    cluster.showLevel(FeatureLevel.RELEASE_1_0);
+    List<Client> clients =
+        Stream.generate(() -> new Client("n2", "blpop q 0").blocked()).limit(3).toList();
+    cluster.call("rpush q a b c");
+    assertThat(clients).map(Client::reply).containsExactly("q a", "q b", "q c");
+    assertThat(cluster.messages()).isNotEmpty().allMatch(message -> message.at(0) == 1);
+  }
+
+  @Test
+  void aBusyWorkerAtTheLeaderNeedsOneReadAndOneWriteForAJob() {
+    new Client("n1", "blpop other 0").blocked();
+    cluster.call("rpush q" + " a".repeat(50));
+    for (int i = 0; i < 50; i++) {
+      assertThat(new Client("n1", "blpop p q 0").reply()).isEqualTo("q a");
+    }
+    assertThat(cluster.takes()).isEqualTo(50);
+    assertThat(cluster.sent(InternalCommand.PROBE)).isEqualTo(51);
+    assertThat(cluster.messages())
+        .map(WaitMessage.LAYOUT::decode)
+        .noneMatch(WaitMessage.Wake.class::isInstance);
+    awaitSettled("");
+  }
+
+  @Test
+  void aBusyWorkerQueuesBehindAnOlderWait() {
+    new Client("n1", "blpop other 0").blocked();
+    Client older = new Client("n2", "blpop q 0").blocked();
+    CompletableFuture<Void> arrival = new CompletableFuture<>();
+    cluster.nextTake(write -> () -> arrival.thenCompose(any -> write.get()));
+    cluster.call("rpush q a");
+
+    new Client("n1", "blpop q 0").blocked();
+
+    arrival.complete(null);
+    assertThat(older.reply()).isEqualTo("q a");
+  }
+
+  @Test
+  void aTakeThatMeetsASplitDoesNotSettleForTheOtherHalf() {
+    cluster.call("rpush p a");
+    var both =
+        new InternalCommand.TakeAndSettle(
+            new InternalCommand.Take(
+                OWNER, 2, true, Stream.of("blpop", "p", "0").map(Bytes::utf8).toList()),
+            0,
+            new InternalCommand.Settle(OWNER, 2, List.of()));
+    var command =
+        new GenericCommand(
+            InternalCommand.TAKE_AND_SETTLE.with(both, 0),
+            List.of(Bytes.utf8("p")),
+            Set.of(CommandFlag.WRITE));
+    cluster.split(CUT);
+
+    RedisReply reply = cluster.store("n2").execute(command, TestOptions.INLINE).join().value();
+
+    assertThat(text(reply)).endsWith("p a " + new RedisReply.Number(0));
   }
 
   @Test

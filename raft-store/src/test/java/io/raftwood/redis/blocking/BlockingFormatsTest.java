@@ -42,6 +42,12 @@ class BlockingFormatsTest {
     check(
         InternalCommand.SETTLE,
         new InternalCommand.Settle(OWNER, 2, List.of(new InternalCommand.Outcome(3, 9))));
+    check(
+        InternalCommand.TAKE_AND_SETTLE,
+        new InternalCommand.TakeAndSettle(
+            new InternalCommand.Take(OWNER, 3, true, CALL),
+            4,
+            new InternalCommand.Settle(OWNER, 2, List.of())));
     check(InternalCommand.RECLAIM, new InternalCommand.Reclaim(OWNER, true, false));
     check(InternalCommand.FLUSH, 15);
     check(InternalCommand.OWNERS, Bytes.EMPTY);
@@ -49,11 +55,18 @@ class BlockingFormatsTest {
 
   @Test
   void messagesAreFixed() {
-    List<WaitMessage.Entry> waiting = List.of(new WaitMessage.Entry(4, 100, List.of(AWAITED)));
+    List<WaitMessage.Entry> waiting =
+        List.of(new WaitMessage.Entry(4, 100, List.of(AWAITED), false));
     check(
         "update",
         WaitMessage.LAYOUT,
         new WaitMessage.Update(OWNER, "d", 5, true, waiting, List.of(3L)));
+    List<WaitMessage.Entry> ordered =
+        List.of(new WaitMessage.Entry(4, 100, List.of(AWAITED), true));
+    check(
+        "ordered update",
+        WaitMessage.LAYOUT,
+        new WaitMessage.Update(OWNER, "d", 5, true, ordered, List.of(3L)));
     check("verdict", WaitMessage.Verdict.LAYOUT, new WaitMessage.Verdict(true, List.of(4L)));
     check("wake", WaitMessage.LAYOUT, new WaitMessage.Wake(7, "d", List.of(4L)));
     check("receiver", WaitMessage.RECEIVER, OWNER);

@@ -27,7 +27,8 @@ class WaitQueuesTest {
         Stream.of(keys)
             .map(key -> new Awaited(0, Bytes.utf8(key), Awaited.Kind.ELEMENT, Bytes.EMPTY))
             .toList();
-    WaitQueues.Wait wait = new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, arrival);
+    WaitQueues.Wait wait =
+        new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, arrival, false);
     queues.add(wait);
     return wait;
   }
@@ -48,6 +49,41 @@ class WaitQueuesTest {
     assertThat(wake(1)).containsExactly(1L);
   }
 
+  private WaitQueues.Wait addAt(String node, long id, boolean ordered) {
+    Awaited awaited = new Awaited(0, Bytes.utf8("q"), Awaited.Kind.ELEMENT, Bytes.EMPTY);
+    WaitQueues.Wait wait =
+        new WaitQueues.Wait(new ReceiptOwner(node, 1), id, List.of(awaited), id, ordered);
+    queues.add(wait);
+    return wait;
+  }
+
+  @Test
+  void onlyOrderedWaitsOfOneNodeAreWokenTogether() {
+    List<List<WaitQueues.Wait>> rounds =
+        List.of(
+            List.of(addAt("n1", 1, true), addAt("n1", 2, true), addAt("n1", 3, true)),
+            List.of(addAt("n2", 4, true)),
+            List.of(addAt("n2", 5, false)),
+            List.of(addAt("n2", 6, true), addAt("n2", 7, true)));
+    for (List<WaitQueues.Wait> round : rounds) {
+      assertThat(queues.wake(awaited -> 7, nanos)).isEqualTo(round);
+      for (WaitQueues.Wait wait : round) {
+        queues.touchAll();
+        assertThat(wake(7)).isEmpty();
+        queues.remove(wait);
+      }
+    }
+  }
+
+  @Test
+  void aWaitBehindASleepingOneCostsNoRead() {
+    add(1, 10, "q");
+    wake(0);
+    add(2, 20, "q");
+    assertThat(queues.wake(awaited -> ++reads, nanos)).isEmpty();
+    assertThat(reads).isZero();
+  }
+
   /** Maps that cannot order such keys compare each with each, which takes many minutes. */
   @Test
   @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -64,7 +100,7 @@ class WaitQueuesTest {
     List<Awaited> awaited =
         CommandTable.parse(call).flatMap(BlockingCall::of).orElseThrow().awaited();
 
-    queues.add(new WaitQueues.Wait(new ReceiptOwner("n1", 1), 1, awaited, 0));
+    queues.add(new WaitQueues.Wait(new ReceiptOwner("n1", 1), 1, awaited, 0, false));
 
     assertThat(awaited).hasSameSizeAs(keys);
     assertThat(wake(1)).containsExactly(1L);
@@ -163,7 +199,7 @@ class WaitQueuesTest {
   private WaitQueues.Wait addOnStream(long id, Awaited.Kind kind, IntStream details) {
     List<Awaited> awaited =
         details.mapToObj(detail -> new Awaited(0, STREAM, kind, Bytes.utf8("" + detail))).toList();
-    WaitQueues.Wait wait = new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, id);
+    WaitQueues.Wait wait = new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, id, false);
     queues.add(wait);
     return wait;
   }

@@ -207,6 +207,28 @@ class ReceiptsTest {
   }
 
   @Test
+  void aTakeSettlesEarlierOnesOfAnyDatabaseAndCanBeRepeated() {
+    call("rpush q a b");
+    Outcome first = delivered(1, take(1, "blpop q 0"));
+    take(2, "blpop q 0");
+    database = 9;
+    call("rpush q c d");
+    var both =
+        new InternalCommand.TakeAndSettle(
+            new InternalCommand.Take(OWNER, 3, true, arguments("blpop q 0")),
+            0,
+            new InternalCommand.Settle(OWNER, 3, List.of(first)));
+
+    RedisReply reply = send(InternalCommand.TAKE_AND_SETTLE, both);
+
+    assertThat(text(reply)).endsWith(" q c 1");
+    assertThat(send(InternalCommand.TAKE_AND_SETTLE, both)).isEqualTo(reply);
+    database = 0;
+    assertThat(take(1, "blpop q 0")).endsWith(RedisReply.NO_ARRAY);
+    assertThat(call("lrange q 0 -1")).isEqualTo("b");
+  }
+
+  @Test
   void longReceiptsAreSettledInSeveralCommands() {
     for (int serial = 1; serial <= 4; serial++) {
       call("rpush q " + "x".repeat(3 << 20) + serial);
@@ -262,7 +284,9 @@ class ReceiptsTest {
       Invocation invocation =
           new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
       assertThat(new RedisMachine().adds(InvocationCodec.encode(invocation))).isFalse();
-      assertThat(new RedisMachine().commandLevel(InvocationCodec.encode(invocation))).isEqualTo(6);
+      int level = spec.form().name().equals(InternalCommand.TAKE_AND_SETTLE.name()) ? 7 : 6;
+      assertThat(new RedisMachine().commandLevel(InvocationCodec.encode(invocation)))
+          .isEqualTo(level);
       assertThat(CommandTable.parse(arguments)).isEmpty();
       assertThat(call("eval return(redis.pcall(ARGV[1],'x')) 0 " + spec.form().name()))
           .contains("Unknown Redis command");

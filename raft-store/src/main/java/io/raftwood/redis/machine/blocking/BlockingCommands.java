@@ -40,9 +40,12 @@ public final class BlockingCommands {
 
   /** The first source that exists; refuses one of another type. */
   static Optional<Bytes> firstSource(FoundNames names, BlockingPop pop) {
-    return pop.sources().stream()
-        .filter(key -> names.object(key, pop.end().type()).isPresent())
-        .findFirst();
+    for (Bytes key : pop.sources()) {
+      if (names.object(key, pop.end().type()).isPresent()) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Executes {@code pop} on {@code key}, which has elements. */
@@ -52,6 +55,14 @@ public final class BlockingCommands {
       BlockingPop.Target to = pop.target().get();
       return context.delegate(
           List.of(Bytes.utf8("lmove"), key, to.key(), end, Bytes.utf8(to.end().name())));
+    }
+    if (pop.end().type() == ObjectType.LIST && pop.count().isEmpty()) {
+      RedisReply element =
+          context.delegate(
+              List.of(Bytes.utf8(pop.end() == BlockingPop.End.LEFT ? "lpop" : "rpop"), key));
+      return element instanceof RedisReply.Bulk
+          ? new RedisReply.Array(List.of(new RedisReply.Bulk(key), element))
+          : element;
     }
     Bytes name = Bytes.utf8(pop.end().type() == ObjectType.LIST ? "lmpop" : "zmpop");
     Bytes count = DecimalText.format(pop.count().orElse(1));

@@ -26,6 +26,9 @@ public final class ReceiptCommands {
       List.of(
           CommandSpec.internal(InternalCommand.TAKE, true, ReceiptCommands::take),
           CommandSpec.internal(InternalCommand.SETTLE, true, ReceiptCommands::settle),
+          CommandSpec.internal(
+                  InternalCommand.TAKE_AND_SETTLE, true, ReceiptCommands::takeAndSettle)
+              .since(InternalCommand.TAKE_AND_SETTLE_LEVEL),
           CommandSpec.internal(InternalCommand.RECLAIM, true, ReceiptCommands::reclaim),
           CommandSpec.internal(InternalCommand.FLUSH, true, ReceiptCommands::flush),
           CommandSpec.internal(InternalCommand.OWNERS, false, ReceiptCommands::owners));
@@ -49,7 +52,15 @@ public final class ReceiptCommands {
     static final Taken NOTHING = new Taken(RedisReply.NO_ARRAY, Bytes.EMPTY, Optional.empty());
   }
 
-  private static RedisReply take(CommandContext context, InternalCommand.Take take) {
+  private static RedisReply takeAndSettle(
+      CommandContext context, InternalCommand.TakeAndSettle both) {
+    List<RedisReply> replies = new ArrayList<>(take(context, both.take()).replies());
+    boolean moved = context.found(0).context().ownership().epoch() > both.slotEpoch();
+    replies.add(moved ? UNFINISHED : settle(context, both.settle()));
+    return new RedisReply.Array(replies);
+  }
+
+  private static RedisReply.Array take(CommandContext context, InternalCommand.Take take) {
     StoredReceipts receipts = new StoredReceipts(context, take.owner());
     Optional<Receipt> earlier = receipts.find(take.serial());
     if (earlier.isPresent()) {
@@ -74,7 +85,7 @@ public final class ReceiptCommands {
     return taken(receipt.revision(), taken.reply());
   }
 
-  private static RedisReply taken(long revision, RedisReply reply) {
+  private static RedisReply.Array taken(long revision, RedisReply reply) {
     return new RedisReply.Array(List.of(new RedisReply.Number(revision), reply));
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.kv.object.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
+import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.storage.KeyRange;
@@ -29,6 +30,9 @@ public final class StoredReceipts {
 
   /** Deletes the receipts of foreign keys. */
   public static final RowSweep TRIM = new RowSweep(KeyRange.prefix(RECEIPTS), StoredReceipts::trim);
+
+  /** So many lookups cost less than a scan, for which the tablet writes out its buffered rows. */
+  private static final int LOOKUPS_MAX = 512;
 
   private final CommandContext context;
   private final StorageBatch batch;
@@ -146,6 +150,9 @@ public final class StoredReceipts {
     if (count == 0 || serial <= floor) {
       return true;
     }
+    if (serial - floor <= LOOKUPS_MAX && context.level() >= InternalCommand.TAKE_AND_SETTLE_LEVEL) {
+      return removeByLookups(serial, putsBack, mayGoOn);
+    }
     try (StorageCursor rows = batch.scanBackward(KeyRange.of(row(floor), row(serial)))) {
       while (count > 0 && rows.next()) {
         if (!mayGoOn.getAsBoolean()) {
@@ -153,6 +160,19 @@ public final class StoredReceipts {
         }
         long found = new ByteReader(rows.key().slice(rows.key().length() - Long.BYTES)).u64();
         remove(found, Receipt.LAYOUT.decode(rows.value()), putsBack);
+      }
+    }
+    return true;
+  }
+
+  private boolean removeByLookups(long below, boolean putsBack, BooleanSupplier mayGoOn) {
+    for (long serial = below - 1; serial >= floor && count > 0; serial--) {
+      Optional<Receipt> found = find(serial);
+      if (found.isPresent()) {
+        if (!mayGoOn.getAsBoolean()) {
+          return false;
+        }
+        remove(serial, found.get(), putsBack);
       }
     }
     return true;

@@ -30,6 +30,9 @@ public final class WaitQueries {
   /** A consumer may take all new entries, so no more consumers than this are woken at once. */
   private static final int GROUP_ENTRIES_COUNTED = 64;
 
+  /** Counting may run on an I/O thread, so the number of large entries is only estimated. */
+  private static final long COUNT_WORK = 2 << 20;
+
   private WaitQueries() {}
 
   private static RedisReply probe(CommandContext context, List<Bytes> call) {
@@ -64,7 +67,7 @@ public final class WaitQueries {
       if (group.isEmpty()) {
         return InternalCommand.Readiness.AT_ONCE;
       }
-      ready = ready || stream.get().hasEntryAfter(group.get().lastDelivered());
+      ready = ready || stream.get().endsAfter(group.get().lastDelivered());
     }
     return ready ? InternalCommand.Readiness.IN_TURN : InternalCommand.Readiness.EMPTY;
   }
@@ -81,7 +84,7 @@ public final class WaitQueries {
           case ELEMENT -> size(found, ObjectType.LIST);
           case MEMBER -> size(found, ObjectType.SORTED_SET);
           case ENTRY -> hasEntryAfter(stream(found), awaited.detail()) ? Long.MAX_VALUE : 0;
-          case GROUP_ENTRY -> newEntries(stream(found), awaited.detail());
+          case GROUP_ENTRY -> newEntries(context, stream(found), awaited.detail());
         });
   }
 
@@ -90,23 +93,24 @@ public final class WaitQueries {
   }
 
   private static boolean hasEntryAfter(Optional<FoundStream> stream, Bytes id) {
-    return stream.isPresent() && stream.get().hasEntryAfter(StreamArguments.id(id));
+    return stream.isPresent() && stream.get().endsAfter(StreamArguments.id(id));
   }
 
   /** If the group is gone, all its consumers have to be told. */
-  private static long newEntries(Optional<FoundStream> stream, Bytes name) {
+  private static long newEntries(CommandContext context, Optional<FoundStream> stream, Bytes name) {
     Optional<ConsumerGroup> group = stream.flatMap(found -> found.group(name));
     if (group.isEmpty()) {
       return Long.MAX_VALUE;
     }
     List<StreamId> ids = new ArrayList<>();
-    Predicate<StreamId> more = id -> ids.add(id) && ids.size() < GROUP_ENTRIES_COUNTED;
-    group
-        .get()
-        .lastDelivered()
-        .next()
-        .ifPresent(from -> stream.get().ids(from, StreamId.MAX, false, more));
-    return ids.size();
+    Predicate<StreamId> more =
+        id ->
+            ids.add(id)
+                && ids.size() < GROUP_ENTRIES_COUNTED
+                && context.account().spent() < COUNT_WORK;
+    stream.get().idsAfter(group.get().lastDelivered(), GROUP_ENTRIES_COUNTED, more);
+    long estimate = context.account().spent() < COUNT_WORK ? 0 : stream.get().lag(group.get());
+    return Math.max(ids.size(), Math.min(estimate, GROUP_ENTRIES_COUNTED));
   }
 
   private static long size(Optional<FoundObject> found, ObjectType type) {

@@ -127,15 +127,8 @@ public final class StreamReadCommands {
   }
 
   private void readAfter(FoundStream stream, StreamId after, List<StreamId> ids) {
-    after
-        .next()
-        .ifPresent(
-            from ->
-                stream.entries(
-                    from,
-                    StreamId.MAX,
-                    false,
-                    entry -> ids.add(entry.id()) && add(replies.entry(entry))));
+    stream.entriesAfter(
+        after, read.count(), entry -> ids.add(entry.id()) && add(replies.entry(entry)));
   }
 
   /** Whether another entry may follow this one. */

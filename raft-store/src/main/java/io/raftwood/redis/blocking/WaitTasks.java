@@ -1,0 +1,66 @@
+package io.raftwood.redis.blocking;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the tasks on a node's waits in order, one at a time. Waking a thread costs more than most of
+ * them, so the thread that brings a task can run it. Thread-safe; nobody waits for another's task.
+ */
+final class WaitTasks implements Executor {
+  /** After so many tasks a thread returns to its other work. */
+  static final int RUN_MAX = 256;
+
+  private final Executor ownThread;
+  private final BooleanSupplier areShort;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean running = new AtomicBoolean();
+
+  /** Only {@code ownThread} runs tasks unless they {@code areShort}. */
+  WaitTasks(Executor ownThread, BooleanSupplier areShort) {
+    this.ownThread = ownThread;
+    this.areShort = areShort;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    tasks.add(task);
+    if (!running.get()) {
+      handOver();
+    }
+  }
+
+  /** Runs {@code task} on {@code borrowed}, unless another thread gets to it first. */
+  void executeOn(Executor borrowed, Runnable task) {
+    tasks.add(task);
+    try {
+      borrowed.execute(() -> run(areShort));
+    } catch (RejectedExecutionException e) {
+      handOver();
+    }
+  }
+
+  private void handOver() {
+    ownThread.execute(() -> run(() -> true));
+  }
+
+  private void run(BooleanSupplier mayGoOn) {
+    if (tasks.isEmpty() || !running.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      for (int done = 0; done < RUN_MAX && !tasks.isEmpty() && mayGoOn.getAsBoolean(); done++) {
+        Blocking.logged(tasks.remove()).run();
+      }
+    } finally {
+      running.set(false);
+      if (!tasks.isEmpty()) {
+        handOver();
+      }
+    }
+  }
+}
