@@ -263,7 +263,7 @@ class ConsoleIT extends ConsoleOnCluster {
     browser.type("[name=prefix]", "*needle*");
     browser.press("Show");
     assertThat(browser.await("document.querySelector('.leaf .type').parentNode.textContent"))
-        .isEqualTo("2 fields, TTL 24 hhash");
+        .isEqualTo("2 fields, 24 hours lefthash");
     browser.press("cart");
     assertThat(value("pear")).isEqualTo("3");
     browser.type("textarea", "4");
@@ -282,7 +282,7 @@ class ConsoleIT extends ConsoleOnCluster {
   void aFieldKeepsItsTtlUnlessThatIsEdited() throws IOException {
     redis("HSETEX timed EXAT 4000000000 FIELDS 1 token old");
     openKey("key=timed");
-    browser.awaitText("Value\tTTL in seconds");
+    browser.awaitText("Value\tExpires in");
     assertThat(value("token")).isEqualTo("old");
     browser.type("textarea", "new");
     save();

@@ -42,12 +42,14 @@ public final class ConsoleFiles {
           "nodes.js",
           "object.js",
           "overview.js",
+          "page.js",
           "people.js",
           "record.js",
           "redis.js",
           "screen.js",
           "slow.js",
           "tables.js",
+          "time.js",
           "trees.js",
           "types.js");
 

@@ -2,6 +2,7 @@ import { mayChange } from './api.js';
 import { clipped, ofText } from './bytes.js';
 import { button, el, failure, fill, table } from './dom.js';
 import { pairs, redis } from './redis.js';
+import { duration, withTime } from './time.js';
 import { PAGE } from './types.js';
 
 /** @typedef {import('./object.js').ObjectView} View */
@@ -27,7 +28,7 @@ export async function groups(view) {
     String(group.consumers),
     String(group.pending),
     String(group.lag ?? 'unknown'),
-    group['last-delivered-id'],
+    withTime(group['last-delivered-id']),
   ]);
   fill(
     view.groups,
@@ -78,11 +79,11 @@ async function group(view, name, from) {
   /** @type {[string, string, bigint, bigint][][]} */
   const [pending = []] = await redis([['XPENDING', key, name, from, '+', String(PAGE)]], view.options);
   const text = (/** @type {string} */ bytes) => el('span', { class: 'text' }, clipped(bytes, 200));
-  const seconds = (/** @type {bigint} */ millis) => `${millis / 1000n} s`;
+  const inWords = (/** @type {bigint} */ millis) => duration(Number(millis / 1000n));
   const rows = pending.map(([id, consumer, idle, deliveries]) => [
-    id,
+    withTime(id),
     text(consumer),
-    seconds(idle),
+    inWords(idle),
     String(deliveries),
     mayChange('write') && button('Acknowledge', () => change(view, 'Acknowledged', ['XACK', key, name, id])),
   ]);
@@ -91,7 +92,7 @@ async function group(view, name, from) {
     'div',
     { class: 'element' },
     el('h3', { class: 'name' }, clipped(name, 200)),
-    table(['Consumer', 'Pending', 'Idle'], consumers.map((one) => [text(one.name), String(one.pending), seconds(one.idle)]), 'No consumers.'),
+    table(['Consumer', 'Pending', 'Idle'], consumers.map((one) => [text(one.name), String(one.pending), inWords(one.idle)]), 'No consumers.'),
     table(['Pending entry', 'Consumer', 'Idle', 'Deliveries', ''], rows, 'No pending entries.'),
     el(
       'div',

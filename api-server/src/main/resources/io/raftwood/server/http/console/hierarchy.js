@@ -3,6 +3,7 @@ import { clipped } from './bytes.js';
 import { el, failure, fill } from './dom.js';
 import { describe, sizeOf, TYPES } from './redis.js';
 import { more } from './tables.js';
+import { duration } from './time.js';
 
 /** Entries of a level that are shown at a time. */
 const STEP = 100;
@@ -56,8 +57,9 @@ export function level(at) {
  * @param {Map<string, boolean>} waiting entries that are not shown yet, and whether each is a folder
  * @param {string | null} cursor of `/range`; null: it has no more
  * @param {string} known the last name that `/range` has given
+ * @param {Map<string, HTMLElement>} made the entries so far
  */
-async function page(at, waiting, cursor, known) {
+async function page(at, waiting, cursor, known, made = new Map()) {
   const ready = () => [...waiting.keys()].filter((name) => cursor === null || name <= known).sort();
   try {
     if (cursor !== null && ready().length < STEP) {
@@ -77,14 +79,27 @@ async function page(at, waiting, cursor, known) {
     return;
   }
   const names = ready().slice(0, STEP);
-  const facts = new Map(names.filter((name) => !waiting.get(name)).map((name) => [name, el('span', { class: 'facts quiet' })]));
+  // The way to the chosen key stands first, until its own page is shown and it moves there.
+  const ahead = [...waiting]
+    .filter(([name, folder]) => (folder ? at.key?.startsWith(name) : name === at.key) && !names.includes(name) && !made.has(name))
+    .map(([name]) => name);
+  const fresh = [...ahead, ...names].filter((name) => !made.has(name));
+  const facts = new Map(fresh.filter((name) => !waiting.get(name)).map((name) => [name, el('span', { class: 'facts quiet' })]));
+  fresh.forEach((name) => made.set(name, entry(at, name, facts.get(name))));
   const none = names.length === 0 && cursor === null && !known;
-  at.parent.append(el('ul', {}, names.map((name) => entry(at, name, facts.get(name))), none && el('li', { class: 'quiet' }, 'No keys.')));
+  at.parent.append(
+    ...ahead.map((name) => el('ul', { class: 'ahead' }, made.get(name))),
+    el('ul', {}, names.map((name) => made.get(name)), none && el('li', { class: 'quiet' }, 'No keys.')),
+  );
   names.forEach((name) => waiting.delete(name));
-  more(at.parent, cursor !== null || waiting.size > 0, () => page(at, waiting, cursor, known));
+  more(at.parent, cursor !== null || waiting.size > 0, () => page(at, waiting, cursor, known, made));
   // The names are of use without this, as when there is no leader.
   const described = facts.size > 0 ? await describe([...facts.keys()], at).catch(() => []) : [];
   described.forEach((key) => label(/** @type {Element} */ (facts.get(key.key)), key));
+  // Only now do the rows have their heights.
+  if (at.key !== undefined && facts.has(at.key)) {
+    reveal(made.get(at.key)?.querySelector('[aria-current]'));
+  }
 }
 
 /**
@@ -96,17 +111,25 @@ async function page(at, waiting, cursor, known) {
 export function label(facts, key) {
   fill(
     facts,
-    el('span', {}, sizeOf(key), key.ttl !== undefined && `, TTL ${brief(key.ttl)}`),
+    el('span', {}, sizeOf(key), key.ttl !== undefined && `, ${duration(key.ttl)} left`),
     el('span', { class: 'type ' + key.type }, TYPES[key.type]?.name),
   );
 }
 
-/** @param {number} seconds */
-function brief(seconds) {
-  /** @type {[string, number][]} */
-  const units = [['d', 86400], ['h', 3600], ['min', 60]];
-  const [unit, length] = units.find(([, length]) => seconds >= 2 * length) ?? ['s', 1];
-  return `${Math.round(seconds / length)} ${unit}`;
+/**
+ * Scrolls to the chosen key.
+ *
+ * @param {Element | null | undefined} leaf
+ */
+function reveal(leaf) {
+  const tree = leaf?.closest('.tree');
+  if (leaf && tree) {
+    const bottom = leaf.getBoundingClientRect().bottom - tree.getBoundingClientRect().top;
+    if (bottom > tree.clientHeight) {
+      tree.scrollTop += bottom - tree.clientHeight / 2;
+    }
+    leaf.scrollIntoView({ block: 'nearest' });
+  }
 }
 
 /**

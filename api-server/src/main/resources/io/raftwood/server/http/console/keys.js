@@ -4,7 +4,7 @@ import { button, choice, commands, el, failure, fill } from './dom.js';
 import { label, level, listing } from './hierarchy.js';
 import { KEY_READ, ObjectView } from './object.js';
 import { NAMES_CHANGED, record } from './record.js';
-import { describe, TYPES } from './redis.js';
+import { describe, redis, TYPES } from './redis.js';
 import { address, place } from './screen.js';
 
 /** A scan pauses after it has found so many names, and looks at as many in one step. */
@@ -49,14 +49,20 @@ export function keys(screen) {
     history.replaceState(null, '', address('keys', { ...screen.params, key: name }));
     return show(detail, name, { db, signal: leave() }, made);
   };
+  const form = searchForm(filter, by, screen.signal);
   const list = () => {
     const parent = el('div');
     fill(tree, parent);
     void search(parent, filter, { by, open, signal: screen.signal });
+    void countDatabases(form, { db, signal: screen.signal });
   };
-  const form = searchForm(filter, by, screen.signal);
   if (mayChange('write')) {
-    form.append(button('New key', () => leave() && create(detail, prefix, open)));
+    const begin = () => {
+      leave();
+      tree.querySelector('[aria-current]')?.removeAttribute('aria-current');
+      create(detail, prefix, open);
+    };
+    form.append(button('New key', begin));
   }
   fill(screen.root, el('h1', {}, 'Keys'), form, el('div', { class: 'split' }, tree, detail));
   list();
@@ -81,7 +87,7 @@ export function keys(screen) {
  * @param {AbortSignal} signal
  */
 function searchForm(filter, by, signal) {
-  const text = el('input', { name: 'prefix', value: toText(filter.match || filter.prefix) ?? '', placeholder: 'user: or *:cart', autocomplete: 'off' });
+  const text = el('input', { name: 'prefix', size: 11, value: toText(filter.match || filter.prefix) ?? '', placeholder: 'user: or *:cart', autocomplete: 'off' });
   const db = choice('db', session.databases.map((number) => [number]), filter.db);
   const type = choice('type', [['', 'all'], ...TYPE_NAMES], filter.type);
   const cut = choice('by', [[':'], ['/'], ['.'], ['-'], ['', 'none']], by);
@@ -113,6 +119,21 @@ function searchForm(filter, by, signal) {
       location.hash = address('changes', isOrdered(typed()) ? { prefix } : { source: 'objects', db: db.value, prefix });
     }),
   );
+}
+
+/**
+ * Shows the number of keys beside each database that has any, if the cluster can tell.
+ *
+ * @param {HTMLFormElement} form
+ * @param {import('./redis.js').Options} options
+ */
+async function countDatabases(form, options) {
+  const [info] = await redis([['INFO', 'keyspace']], options).catch(() => ['']);
+  const counts = new Map([...info.matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, db, keys]) => [db, Number(keys)]));
+  for (const option of /** @type {HTMLSelectElement} */ (form.elements.namedItem('db')).options) {
+    const keys = counts.get(option.value);
+    fill(option, option.value, keys && ` (${keys.toLocaleString('en')} ${keys === 1 ? 'key' : 'keys'})`);
+  }
 }
 
 /**
@@ -201,6 +222,9 @@ async function scan(filter, cursor, signal) {
 async function search(root, filter, how, names = [], cursor = '') {
   const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Scanning ...');
   const enough = names.length + FOUND;
+  const { key } = place(location.hash).params;
+  // Neither the scan nor the first page of strings has to reach the chosen key.
+  const lookup = key?.startsWith(filter.prefix) ? describe([key], { db: filter.db, signal: how.signal }).catch(() => []) : [];
   fill(root, state);
   try {
     for (let step = 0; step === 0 || (cursor && step < STEPS && names.length < enough && root.isConnected); step++) {
@@ -215,8 +239,9 @@ async function search(root, filter, how, names = [], cursor = '') {
     fill(root, failure(error));
   }
   const unfolded = !isOrdered(filter) && Boolean(filter.match || filter.prefix) && names.length <= FEW;
-  const { key } = place(location.hash).params;
-  await level({ ...how, parent: root, db: filter.db, prefix: filter.prefix, cut: 0, ordered: isOrdered(filter), names, unfolded, key });
+  const chosen = await lookup;
+  const all = [...names, ...chosen.map((found) => found.key)];
+  await level({ ...how, parent: root, db: filter.db, prefix: filter.prefix, cut: 0, ordered: isOrdered(filter), names: all, unfolded, key });
 }
 
 /**

@@ -1,10 +1,12 @@
 import { curl, mayChange, session } from './api.js';
 import { clipped, ofText, shown } from './bytes.js';
-import { button, commands, el, failure, fill, mark, table } from './dom.js';
+import { button, choice, commands, el, failure, fill, mark, table } from './dom.js';
 import { groups } from './groups.js';
+import { readPage } from './page.js';
 import { download, Editor, NAMES_CHANGED } from './record.js';
 import { describe, inQuotes, redis, sizeOf, TYPES, unlessChanged } from './redis.js';
 import { howToChange, repeatedly } from './screen.js';
+import { expires, timeLeft, withTime } from './time.js';
 import { COMMANDS, PAGE } from './types.js';
 
 /** @typedef {import('./types.js').Item} Item */
@@ -14,9 +16,6 @@ export const KEY_READ = 'key-read';
 
 /** How often a change of one element is tried while other elements of its key change. */
 const ATTEMPTS = 10;
-
-/** How many steps of a scan may find nothing before the reader has to ask for more. */
-const EMPTY_STEPS = 100;
 
 const HIDDEN = '•••';
 
@@ -64,6 +63,7 @@ export class ObjectView {
     this.found = found;
     this.options = options;
     this.type = /** @type {import('./types.js').Type} */ (COMMANDS[found.type]);
+    this.order = this.type.orders[0];
     this.search = '';
     /** Of the pages up to the one that is shown. */
     this.cursors = [''];
@@ -71,6 +71,7 @@ export class ObjectView {
     this.facts = el('p', { class: 'quiet facts' });
     this.page = el('div', { class: 'page' });
     this.groups = el('div');
+    this.equivalent = el('div');
     this.form = el('div', { class: 'element' });
     this.message = el('div', { 'aria-live': 'polite' });
   }
@@ -78,39 +79,61 @@ export class ObjectView {
   async show() {
     const { key, type, revision } = this.found;
     const follow = el('input', { type: 'checkbox', checked: true });
-    const search = el('input', { name: 'search', size: 12, autocomplete: 'off' });
-    const find = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      this.search = ofText(search.value);
-      void this.turn(['']);
-    };
-    const line = this.type.page(key, '', '', PAGE).map((word) => (/^[\w:*+.-]+$/.test(word) ? word : inQuotes(word)));
     fill(
       this.root,
       el('h2', { class: 'name' }, clipped(key, 1000), ' ', el('span', { class: 'type ' + type }, TYPES[type]?.name)),
       this.facts,
-      this.type.search &&
-        el(
-          'form',
-          { class: 'bar', submit: find },
-          el('label', {}, this.type.search + ' ', search),
-          el('button', {}, 'Go'),
-          el('label', {}, follow, ' Auto-refresh'),
-          this.writable() && button(`Add ${TYPES[type]?.unit}`, () => this.edit()),
-        ),
+      this.order.search && this.searchForm(follow),
       this.form,
       this.message,
       this.page,
       this.groups,
       mayChange('write') ? this.keyActions() : howToChange('write', 'change or delete it'),
-      commands(curl({ method: 'POST', path: '/redis', query: { db: this.options.db } }, `'${line.join(' ').replaceAll("'", "\\x27")}'`)),
+      this.equivalent,
     );
+    this.showCommand();
     if (revision === 0) {
       this.edit();
     }
     await this.turn(['']);
     const screen = { root: this.root, params: {}, signal: this.options.signal };
     void repeatedly(screen, 1, this.facts, async () => (follow.checked ? this.refresh() : undefined));
+  }
+
+  /** @param {HTMLInputElement} follow */
+  searchForm(follow) {
+    const { orders } = this.type;
+    const search = el('input', { name: 'search', size: 12, autocomplete: 'off' });
+    const meaning = el('span', {}, this.order.search);
+    const find = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      this.search = ofText(search.value);
+      void this.turn(['']);
+    };
+    const order = choice('order', orders.map(({ title = '' }) => [title]), '');
+    order.setAttribute('aria-label', 'Order');
+    order.addEventListener('change', (event) => {
+      this.order = orders[order.selectedIndex] ?? orders[0];
+      search.value = '';
+      fill(meaning, this.order.search);
+      this.showCommand();
+      find(event);
+    });
+    return el(
+      'form',
+      { class: 'bar', submit: find },
+      orders.length > 1 && order,
+      el('label', {}, meaning, ' ', search),
+      el('button', {}, 'Go'),
+      el('label', {}, follow, ' Auto-refresh'),
+      this.writable() && button(`Add ${TYPES[this.found.type]?.unit}`, () => this.edit()),
+    );
+  }
+
+  showCommand() {
+    const words = this.order.page(this.found.key, '', '', PAGE).map((word) => (/^[\w:*+.-]+$/.test(word) ? word : inQuotes(word)));
+    const body = `'${words.join(' ').replaceAll("'", '\\x27')}'`;
+    fill(this.equivalent, commands(curl({ method: 'POST', path: '/redis', query: { db: this.options.db } }, body)));
   }
 
   writable() {
@@ -126,10 +149,10 @@ export class ObjectView {
       return;
     }
     this.found = now ?? { ...before, size: 0, revision: 0, ttl: undefined };
-    fill(this.facts, now ? `${sizeOf(now)}, ${now.ttl === undefined ? 'never expires' : `expires in ${now.ttl} s`}` : 'This key does not exist.');
+    fill(this.facts, now ? `${sizeOf(now)}, ${expires(now.ttl)}` : 'This key does not exist.');
     this.root.dispatchEvent(new CustomEvent(KEY_READ, { detail: this.found }));
     // What was typed into a string's editor stays.
-    if (this.found.revision !== before.revision && this.type.search) {
+    if (this.found.revision !== before.revision && this.order.search) {
       await this.turn(this.cursors);
     }
   }
@@ -143,21 +166,18 @@ export class ObjectView {
     const reading = ++this.reading;
     this.cursors = cursors;
     try {
-      const { items, next } = await this.read(cursors[cursors.length - 1] ?? '');
-      await this.readTtls(items);
+      const { items, next } = await readPage(this.found, this.order, this.search, cursors[cursors.length - 1] ?? '', this.options);
       if (reading !== this.reading) {
         return;
       }
-      if (!this.type.search) {
+      if (!this.order.search) {
         this.edit(items[0]);
         return;
       }
       const empty = `No ${TYPES[this.found.type]?.units}${next ? ' so far' : ''}.`;
-      const timed = items.some(secondsLeft);
-      const rows = items.map((item) => (timed ? [...this.row(item), secondsLeft(item)] : this.row(item)));
       fill(
         this.page,
-        table(timed ? [...this.type.heads, 'TTL in seconds'] : this.type.heads, rows, empty),
+        this.table(items, empty),
         el(
           'div',
           { class: 'bar' },
@@ -169,55 +189,37 @@ export class ObjectView {
         await groups(this);
       }
     } catch (error) {
-      fill(this.page, failure(error));
-    }
-  }
-
-  /**
-   * A page; a shorter one if its values are too long for one reply.
-   *
-   * @param {string} cursor
-   * @returns {Promise<{items: Item[], next: string}>}
-   */
-  async read(cursor, count = PAGE, steps = EMPTY_STEPS) {
-    const command = this.type.page(this.found.key, this.search, cursor, count);
-    try {
-      const page = this.type.items((await redis([command], this.options))[0], command, count);
-      return page.items.length === 0 && page.next && steps > 0 ? this.read(page.next, count, steps - 1) : page;
-    } catch (error) {
-      if (count > 1 && error instanceof Error && /^ERR .*(too |more than)/.test(error.message)) {
-        return this.read(cursor, Math.ceil(count / 10), steps);
+      if (reading === this.reading) {
+        fill(this.page, failure(error));
       }
-      throw error;
     }
   }
 
   /**
-   * Gives the fields of a hash their TTLs, unless the cluster is too old to have any.
-   *
    * @param {Item[]} items
+   * @param {string} empty
    */
-  async readTtls(items) {
-    if (this.found.type !== 'hash' || items.length === 0) {
-      return;
-    }
-    try {
-      const names = items.map((item) => item.name);
-      const [ttls] = await redis([['HTTL', this.found.key, 'FIELDS', String(names.length), ...names]], this.options);
-      items.forEach((item, i) => (item.ttl = Number(ttls[i])));
-    } catch (error) {
-      if (!(error instanceof Error && /feature level|unknown command/.test(error.message))) {
-        throw error;
-      }
-    }
+  table(items, empty) {
+    const ranked = items.some(({ rank }) => rank !== undefined);
+    const timed = items.some(secondsLeft);
+    const heads = [ranked ? this.order.rank ?? '' : [], this.type.heads, timed ? 'Expires in' : []].flat();
+    const rows = items.map((item) =>
+      [ranked ? item.rank : [], this.row(item), timed ? secondsLeft(item) && timeLeft(Number(item.ttl)) : []].flat(),
+    );
+    return table(heads, rows, empty);
+  }
+
+  /** @param {Item} item */
+  formatted({ value }) {
+    return this.type.format?.(value) ?? value;
   }
 
   /** @param {Item} item */
   row(item) {
     const text = item.fields?.slice(0, 20).map(([name, value]) => `${clipped(name, 40)}: ${clipped(value, 100)}`).join(', ');
-    const value = el('span', { class: 'text' }, session.hidden ? HIDDEN : text ?? clipped(item.value, 200));
+    const value = el('span', { class: 'text' }, session.hidden ? HIDDEN : text ?? clipped(this.formatted(item), 200));
     const name = button(clipped(item.name, 200) || '(empty)', () => this.edit(item), 'name');
-    return item.rank === undefined ? [name, value].slice(0, this.type.heads.length) : [item.rank, name, value];
+    return [item.fields ? withTime(item.name, name) : name, value].slice(0, this.type.heads.length);
   }
 
   /**
@@ -231,9 +233,10 @@ export class ObjectView {
       fill(this.form, el('p', {}, 'Values are hidden.'));
       return;
     }
-    const { named, valued, search, write, remove } = this.type;
+    const { named, valued, write, remove } = this.type;
+    const { search } = this.order;
     const writable = this.writable() && (!item || write !== undefined);
-    const editor = new Editor(item?.value ?? '', writable);
+    const editor = new Editor(item ? this.formatted(item) : '', writable);
     editor.area.rows = valued === 'Score' ? 1 : search ? 5 : 9;
     const name = el('input', { name: 'element', autocomplete: 'off' });
     const ttl = el('input', { name: 'field-ttl', value: secondsLeft(item), inputmode: 'numeric', size: 8 });
@@ -327,7 +330,7 @@ export class ObjectView {
     }
     fill(this.form);
     await this.refresh().catch((error) => fill(this.facts, failure(error)));
-    if (this.type.search || this.found.revision > 0) {
+    if (this.order.search || this.found.revision > 0) {
       await this.turn(this.cursors);
     }
     fill(this.message, mark('good', news));

@@ -2,6 +2,7 @@ import { ask, curl, mayChange, Refusal, session } from './api.js';
 import { beginning, indented, ofArray, ofHex, ofText, shown, size, toArray, toHex, toText } from './bytes.js';
 import { button, commands, el, failure, fill, mark } from './dom.js';
 import { howToChange } from './screen.js';
+import { expires } from './time.js';
 
 /** The event at a record's element when it was made or deleted, so that lists can follow. */
 export const NAMES_CHANGED = 'names-changed';
@@ -106,7 +107,7 @@ function view(root, name, found, signal, news) {
   const facts = [
     version === '0' ? 'new' : `version ${version}`,
     value !== undefined && size(value.length),
-    ttl ? `expires in ${ttl} s` : 'never expires',
+    expires(ttl ? Number(ttl) : undefined),
     found.stale && 'possibly stale: no leader is available',
   ];
   const parts = [heading(name), el('p', { class: 'quiet' }, facts.filter(Boolean).join(', '))];

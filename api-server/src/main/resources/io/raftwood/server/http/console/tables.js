@@ -4,6 +4,7 @@ import { button, commands, el, failure, fill, table } from './dom.js';
 import { health } from './overview.js';
 import { NAMES_CHANGED, record } from './record.js';
 import { address } from './screen.js';
+import { duration } from './time.js';
 
 const PAGE = 100;
 
@@ -151,7 +152,7 @@ async function names(pages, detail, of, prefix, cursor, signal) {
       history.replaceState(null, '', address('tables', { ...of, key: name }));
       return record(detail, { tb: of.tb, key: name }, signal);
     };
-    return [of.type === 'H' ? button(shown(name), open, 'name') : el('span', { class: 'text' }, shown(name)), ver, ttl ? `${ttl} s` : ''];
+    return [of.type === 'H' ? button(shown(name), open, 'name') : el('span', { class: 'text' }, shown(name)), ver, ttl ? duration(ttl) : ''];
   });
   pages.append(table([of.type === 'H' ? 'Field' : 'Member', 'Version', 'Expires in'], rows, 'No records.'));
   more(pages, page.cursor, () => names(pages, detail, of, prefix, page.cursor, signal));

@@ -16,13 +16,24 @@ export const PAGE = 100;
  */
 
 /**
+ * One way to page through an object.
+ *
+ * @typedef {object} Order
+ * @property {string} [title] if the type has several
+ * @property {string} [rank] the head of the column of ranks
+ * @property {boolean} [scans] whether a search filters a scan
+ * @property {string} search what the field above the table means; empty: there is no table
+ * @property {(key: string, search: string, cursor: string, count: number) => string[]} page the command for a page
+ * @property {(reply: any, command: string[], count: number) => {items: Item[], next: string}} items `next` is empty at the end
+ */
+
+/**
  * The commands for a type. Each function makes one command, unless it says otherwise.
  *
  * @typedef {object} Type
  * @property {string[]} heads of its table
- * @property {string} search what the field above the table means
- * @property {(key: string, search: string, cursor: string, count: number) => string[]} page
- * @property {(reply: any, command: string[], count: number) => {items: Item[], next: string}} items `next` is empty at the end
+ * @property {[Order, ...Order[]]} orders the first is the default
+ * @property {(value: string) => string} [format] a value as it is shown and edited
  * @property {string} [named] what a new element is named by
  * @property {string} [valued] what its value is called
  * @property {(key: string, item: Item) => string[]} add replies 0 or nil if it exists
@@ -40,7 +51,7 @@ return removed`;
 
 /**
  * @param {string} command
- * @returns {Type['page']}
+ * @returns {Order['page']}
  */
 function scan(command) {
   return (key, search, cursor, count) => [command, key, cursor || '0', 'MATCH', search || '*', 'COUNT', String(search ? 10 * count : count)];
@@ -49,7 +60,7 @@ function scan(command) {
 /**
  * @param {string} command
  * @param {...string} options
- * @returns {Type['page']}
+ * @returns {Order['page']}
  */
 function range(command, ...options) {
   return (key, search, cursor, count) => {
@@ -65,7 +76,7 @@ function range(command, ...options) {
  * @param {Item[]} items
  * @param {string} cursor
  */
-function scanned(items, cursor) {
+export function scanned(items, cursor) {
   return { items: items.sort((one, other) => (one.name < other.name ? -1 : 1)), next: cursor === '0' ? '' : cursor };
 }
 
@@ -78,13 +89,93 @@ function ranged(items, command, count) {
   return { items, next: items.length < count ? '' : String(Number(command[3]) + 1) };
 }
 
+/** @param {string[]} flat names and values, one after the other */
+function named(flat) {
+  return pairs(flat).map(([name, value]) => ({ name, value }));
+}
+
+/**
+ * @param {string} title
+ * @param {string} rank
+ * @param {string} command
+ * @returns {Order}
+ */
+function byScore(title, rank, command) {
+  return {
+    title,
+    rank,
+    search: 'From rank',
+    page: range(command, 'WITHSCORES'),
+    items: (flat, sent, count) => ranged(named(flat).map((item, i) => ({ ...item, rank: Number(sent[2]) + i })), sent, count),
+  };
+}
+
+/**
+ * A plain name is looked up, so it is found at once in a set of any size.
+ *
+ * @type {Order}
+ */
+const BY_MEMBER = {
+  title: 'by member',
+  rank: 'Rank from top',
+  search: 'Name or pattern',
+  scans: true,
+  page: (key, search, ...rest) => (/^[^*?[\\]+$/.test(search) ? ['ZSCORE', key, search] : scan('ZSCAN')(key, search, ...rest)),
+  items: (reply, [command, , name = '']) =>
+    command === 'ZSCAN' ? scanned(named(reply[1]), reply[0]) : { items: reply === null ? [] : [{ name, value: reply }], next: '' },
+};
+
+/** @type {Order} */
+const FROM_LEFT = {
+  title: 'from the left',
+  search: 'From index',
+  page: range('LRANGE'),
+  items: (/** @type {string[]} */ values, command, count) =>
+    ranged(values.map((value, i) => ({ name: String(Number(command[2]) + i), value })), command, count),
+};
+
+/**
+ * Negative indexes stay valid while clients push and pop at the left end.
+ *
+ * @type {Order}
+ */
+const FROM_RIGHT = {
+  title: 'from the right',
+  search: 'From index',
+  page: (key, search, cursor, count) => {
+    const last = Number(cursor || search || -1);
+    if (!Number.isSafeInteger(last) || last >= 0) {
+      throw new Error('Enter a negative index: -1 is the right end.');
+    }
+    return ['LRANGE', key, String(last - count + 1), String(last)];
+  },
+  items: (/** @type {string[]} */ values, command, count) => ({
+    items: values.reverse().map((value, i) => ({ name: String(Number(command[3]) - i), value })),
+    next: values.length < count ? '' : String(Number(command[2]) - 1),
+  }),
+};
+
+/** @type {Order} */
+const NEWEST_FIRST = {
+  search: 'Up to ID',
+  page: (key, search, cursor, count) => ['XREVRANGE', key, cursor || search || '+', '-', 'COUNT', String(count)],
+  items: (/** @type {[string, string[]][]} */ entries, _, count) => ({
+    items: entries.map(([name, flat]) => ({ name, value: '', fields: pairs(flat) })),
+    next: entries.length < count ? '' : '(' + entries[entries.length - 1]?.[0],
+  }),
+};
+
 /** @type {Record<string, Type>} */
 export const COMMANDS = {
   string: {
     heads: [],
-    search: '',
-    page: (key) => ['GET', key],
-    items: (value) => ({ items: value === null ? [] : [{ name: '', value }], next: '' }),
+    orders: [
+      {
+        search: '',
+        page: (key) => ['GET', key],
+        items: (value) => ({ items: value === null ? [] : [{ name: '', value }], next: '' }),
+      },
+    ],
     valued: 'Value',
     add: (key, { value }) => ['SET', key, value, 'NX'],
     read: (key) => ['GET', key],
@@ -92,9 +183,7 @@ export const COMMANDS = {
   },
   hash: {
     heads: ['Field', 'Value'],
-    search: 'Field pattern',
-    page: scan('HSCAN'),
-    items: ([cursor, flat]) => scanned(pairs(flat).map(([name, value]) => ({ name, value })), cursor),
+    orders: [{ search: 'Field pattern', scans: true, page: scan('HSCAN'), items: ([cursor, flat]) => scanned(named(flat), cursor) }],
     named: 'Field',
     valued: 'Value',
     add: (key, { name, value, expiry }) =>
@@ -106,19 +195,23 @@ export const COMMANDS = {
   },
   set: {
     heads: ['Member'],
-    search: 'Member pattern',
-    page: scan('SSCAN'),
-    items: ([cursor, members]) => scanned(members.map((/** @type {string} */ name) => ({ name, value: name })), cursor),
+    orders: [
+      {
+        search: 'Member pattern',
+        scans: true,
+        page: scan('SSCAN'),
+        items: ([cursor, members]) => scanned(members.map((/** @type {string} */ name) => ({ name, value: name })), cursor),
+      },
+    ],
     valued: 'Member',
     add: (key, { value }) => ['SADD', key, value],
     remove: (key, { name }) => ['SREM', key, name],
   },
   zset: {
-    heads: ['Rank', 'Member', 'Score'],
-    search: 'From rank',
-    page: range('ZRANGE', 'WITHSCORES'),
-    items: (flat, command, count) =>
-      ranged(pairs(flat).map(([name, value], i) => ({ name, value, rank: Number(command[2]) + i })), command, count),
+    heads: ['Member', 'Score'],
+    orders: [byScore('highest first', 'Rank from top', 'ZREVRANGE'), byScore('lowest first', 'Rank', 'ZRANGE'), BY_MEMBER],
+    // Replies have 17 digits. JavaScript prints the fewest that give the same double.
+    format: (score) => (score.endsWith('inf') ? score : String(Number(score))),
     named: 'Member',
     valued: 'Score',
     add: (key, { name, value }) => ['ZADD', key, 'NX', value.trim(), name],
@@ -128,27 +221,20 @@ export const COMMANDS = {
   },
   list: {
     heads: ['Index', 'Value'],
-    search: 'From index',
-    page: range('LRANGE'),
-    items: (/** @type {string[]} */ values, command, count) =>
-      ranged(values.map((value, i) => ({ name: String(Number(command[2]) + i), value })), command, count),
+    orders: [FROM_LEFT, FROM_RIGHT],
     valued: 'Value',
     add: (key, { value }) => ['RPUSH', key, value],
     read: (key, { name }) => ['LINDEX', key, name],
     write: (key, { name, value }) => ['LSET', key, name, value],
     remove: (key, { name }, size) => {
       const mark = 'removed-' + crypto.getRandomValues(new Uint32Array(4)).join('-');
-      return ['EVAL', REMOVE_AT, '1', key, name, mark, Number(name) < size / 2 ? '1' : '-1'];
+      const fromLeft = (Number(name) + size) % size;
+      return ['EVAL', REMOVE_AT, '1', key, name, mark, fromLeft < size / 2 ? '1' : '-1'];
     },
   },
   stream: {
     heads: ['ID, newest first', 'Fields'],
-    search: 'Up to ID',
-    page: (key, search, cursor, count) => ['XREVRANGE', key, cursor || search || '+', '-', 'COUNT', String(count)],
-    items: (/** @type {[string, string[]][]} */ entries, _, count) => ({
-      items: entries.map(([name, flat]) => ({ name, value: '', fields: pairs(flat) })),
-      next: entries.length < count ? '' : '(' + entries[entries.length - 1]?.[0],
-    }),
+    orders: [NEWEST_FIRST],
     named: 'Field',
     valued: 'Value',
     add: (key, { name, value }) => ['XADD', key, '*', name, value],
