@@ -1,9 +1,9 @@
-# Three nodes on one machine, for trying and development (docs/operations/containers.md). Build the image first: deploy/dist/image
+# Three nodes on one machine, for trying and development. docs/operations/containers.md says how to get the image.
 # There are no passwords and no TLS, so the ports are published on loopback only.
 name: raftwood
 
 x-node: &node
-  image: ${RAFTWOOD_IMAGE:-raftwood:1.0.0}
+  image: ${RAFTWOOD_IMAGE:-raftwood:1.1.0}
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -1,18 +1,19 @@
 # Image of one Raftwood node (docs/operations/containers.md). deploy/dist/image builds it from the archives in deploy/dist/target.
 ARG BASE=debian:bookworm-slim
 ARG BUILD_BASE=$BASE
-# Not BUILDPLATFORM, which buildah 1.28 ignores in FROM.
+# Not TARGETPLATFORM and BUILDPLATFORM, which buildah 1.28 ignores in FROM.
+ARG ARCH=amd64
 ARG BUILD_ARCH=amd64
 
 # Commands run only in this stage, so that an image for another architecture needs no emulator.
 FROM --platform=linux/$BUILD_ARCH $BUILD_BASE AS install
-ARG TARGETARCH
+ARG ARCH
 ARG LOAD=90s
 COPY raftwood-*-linux-*.tar.gz /archives/
 RUN groupadd --system --gid 900 raftwood \
  && useradd --system --uid 900 --gid 900 --home-dir /var/lib/raftwood raftwood \
  && mkdir -p /opt/raftwood /volume/raftwood /files/etc/raftwood /files/usr/local/bin \
- && machine=$(if [ "$TARGETARCH" = arm64 ]; then echo aarch64; else echo x86_64; fi) \
+ && machine=$(if [ "$ARCH" = arm64 ]; then echo aarch64; else echo x86_64; fi) \
  && tar -xzf /archives/raftwood-*-linux-$machine.tar.gz -C /opt/raftwood \
  && ln -s /opt/raftwood/raftwood-* /opt/raftwood/current \
  && ln -s /opt/raftwood/current/raftwood /files/usr/local/bin/ \
@@ -25,7 +26,8 @@ RUN if [ -d /opt/raftwood/raftwood-*-$(uname -m) ]; then \
         /opt/raftwood/current/raftwood class-data --load "$LOAD"; \
     fi
 
-FROM $BASE
+# Without a platform, buildah 1.28 would keep that of the first stage.
+FROM --platform=linux/$ARCH $BASE
 COPY --from=install /opt/raftwood /opt/raftwood
 COPY --from=install /files /
 COPY --from=install --chown=900:900 /volume /var/lib

@@ -15,4 +15,15 @@ debian_architecture() {
   esac
 }
 
+# Exits unless all the programs $@ are installed.
+require() {
+  local program missing=
+  for program; do
+    command -v "$program" >/dev/null || missing+=" $program"
+  done
+  [[ -z $missing ]] || { echo "${0##*/}: install$missing" >&2 && exit 1; }
+}
+
+image_builder() { echo "${RAFTWOOD_IMAGE_BUILDER:-$(command -v docker || command -v podman || echo buildah)}"; }
+
 write_checksums() { (cd "$target" && sha256sum raftwood* | tee SHA256SUMS); }

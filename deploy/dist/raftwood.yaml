@@ -12,6 +12,12 @@ http:
 raft:
   host: 127.0.0.1
   port: 9082
+# Ports for Redis clients, on the address http.host. Each is closed until it is set; the last two need the tls section.
+#redis:
+#  port: 6379
+#  sentinel-port: 26379
+#  tls-port: 6380
+#  sentinel-tls-port: 26380
 #cluster:
 #  name: production
 #  initial-nodes:
@@ -23,5 +29,5 @@ raft:
 #tls: {ca: /etc/raftwood/tls/ca.crt, certificate: /etc/raftwood/tls/node.crt, key: /etc/raftwood/tls/node.key}
 #https: {port: 8443}
 #auth: {enabled: true}
-# Without them, and with a firewall before both ports:
+# Without them, and with a firewall before all ports:
 #insecure: true

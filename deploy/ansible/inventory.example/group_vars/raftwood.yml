@@ -1,6 +1,6 @@
 ---
-# What site.yml installs; built by deploy/dist/build.
-raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-1.0.0-linux-x86_64.tar.gz"
+# What site.yml installs: the path of a release's archive. This one is where a source checkout builds it.
+raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-1.1.0-linux-x86_64.tar.gz"
 raftwood_cluster_name: production
 
 # The controller makes certificates and a password for the user admin, in deploy/ansible/certificates. To choose the
@@ -17,3 +17,5 @@ raftwood_memory_max: ""
 raftwood_settings:
   storage:
     block-cache: 256MiB
+  # Ports for Redis clients. With raftwood_insecure: {port: 6379, sentinel-port: 26379}
+  # redis: {tls-port: 6380, sentinel-tls-port: 26380}

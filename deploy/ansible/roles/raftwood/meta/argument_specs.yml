@@ -6,7 +6,7 @@ argument_specs:
       raftwood_tarball:
         type: path
         required: true
-        description: The archive of deploy/dist/build, on the controller.
+        description: A release's archive, on the controller.
       raftwood_node_name:
         type: str
         description: The node's stable name, unique in the cluster. Default the inventory name.

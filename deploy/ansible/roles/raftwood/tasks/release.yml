@@ -12,7 +12,7 @@
 - name: Check that the archive is there
   ansible.builtin.assert:
     that: raftwood_archive.stat.exists
-    fail_msg: "{{ raftwood_tarball }} is missing on this controller. Build it: deploy/dist/build"
+    fail_msg: "{{ raftwood_tarball }} is missing on this controller. Set raftwood_tarball to a release's archive."
     quiet: true
 
 - name: Name the release
