@@ -72,7 +72,8 @@ class LauncherTest {
         """
         export RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags
         RAFTWOOD_MEMORY_LIMIT=$((4 << 30)) bash raftwood server x
-        RAFTWOOD_MEMORY_LIMIT=$((1 << 30)) RAFTWOOD_HEAP=512m bash raftwood server x
+        RAFTWOOD_MEMORY_LIMIT=1Gi RAFTWOOD_HEAP=512m bash raftwood server x
+        RAFTWOOD_HEAP=512 bash raftwood server x
         RAFTWOOD_MEMORY_LIMIT=much bash raftwood server x
         """;
     assertThat(said(calls))
@@ -80,6 +81,7 @@ class LauncherTest {
             "MaxHeapSize=1073741824",
             "the memory limit is 1024 MiB",
             "MaxHeapSize=536870912",
+            "'512' is not a size",
             "'much' is neither");
   }
 
@@ -157,14 +159,14 @@ class LauncherTest {
   void aSmallHeapMayGrowToWhatTheLargestEntryNeeds() throws IOException {
     String calls =
         """
-        for heap in 256m 262144K 464m 1g; do
+        for heap in 256m 262144K 464m 1g 1.5Gi 512mb; do
           RAFTWOOD_HEAP=$heap RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags bash raftwood server x |
             grep -o 'MaxHeapSize=[0-9]*'
         done
         """;
     assertThat(said(calls).lines().filter(line -> line.startsWith("MaxHeapSize=")))
         .map(line -> Long.parseLong(line.split("=", 2)[1]) >> 20)
-        .containsExactly(464L, 464L, 464L, 1024L);
+        .containsExactly(464L, 464L, 464L, 1024L, 1536L, 512L);
   }
 
   @Test

@@ -86,14 +86,14 @@ final class SettingTypes {
         value -> value.compareTo(min) >= 0 && value.compareTo(max) <= 0);
   }
 
-  /** One of an enum's constants, written in lower case. */
+  /** One of an enum's constants: read in any case, printed in lower case. */
   static <E extends Enum<E>> SettingType<E> choice(Class<E> type) {
     List<String> names =
         Arrays.stream(type.getEnumConstants()).map(SettingTypes::lowerCase).toList();
     return new Plain<>(
         String.join(", ", names),
         text -> {
-          if (!names.contains(text)) {
+          if (!names.contains(text.toLowerCase(Locale.ROOT))) {
             throw new ConfigException("not one of " + String.join(", ", names));
           }
           return Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
@@ -136,10 +136,11 @@ final class SettingTypes {
   }
 
   private static boolean parseFlag(String text) {
-    if (!text.equals("true") && !text.equals("false")) {
-      throw new ConfigException("neither true nor false");
-    }
-    return text.equals("true");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on" -> true;
+      case "false", "no", "off" -> false;
+      default -> throw new ConfigException("neither true nor false");
+    };
   }
 
   private static int parseInteger(String text) {

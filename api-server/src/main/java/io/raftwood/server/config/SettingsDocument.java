@@ -20,7 +20,13 @@ public final class SettingsDocument {
       `RAFTWOOD_DATA_DIR`). Other variables that begin with `RAFTWOOD_` are ignored, and so are
       those that Kubernetes sets for a service named `raftwood`.
 
-      Sizes take a unit: B (or none), KiB, MiB, GiB or TiB. Durations need one: ms, s, m, h or d.
+      | value | examples | rule |
+      |---|---|---|
+      | size | `512MiB`, `1.5Gi`, `512mb` | B (or no unit), KiB, MiB, GiB or TiB. `Mi` and `MB` mean MiB; a bare `M` is ambiguous |
+      | duration | `500ms`, `1.5s`, `0` | ms, s, m, h or d |
+      | boolean | `true`, `FALSE` | also `yes`, `no`, `on` and `off` |
+
+      Units, booleans and choices such as `INFO` can be in any case, except `m` for minutes.
 
       ```bash
       ./raftwood config validate --config FILE        # checks the file

@@ -1,16 +1,17 @@
 package io.raftwood.server.config;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes and times as text: {@code 512MiB}, {@code 500ms}. Binary units only, so none misleads. */
+/** Sizes and times as text: {@code 512MiB}, {@code 500ms}. All units of size are binary. */
 public final class Units {
   static final long KIB = 1L << 10;
   static final long MIB = 1L << 20;
   static final long GIB = 1L << 30;
 
-  private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18})\\s*([A-Za-z]*)");
+  private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?)\\s*([A-Za-z]*)");
   private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
   private static final String[] TIME_UNITS = {"ms", "s", "m", "h", "d"};
   private static final long[] TIME_MILLIS = {1, 1000, 60_000, 3_600_000, 86_400_000};
@@ -18,7 +19,7 @@ public final class Units {
   private Units() {}
 
   /**
-   * Reads a size; a bare number counts bytes.
+   * Reads a size; a bare number counts bytes. {@code Mi}, as in Kubernetes, and {@code mb}, as in Redis, are MiB.
    *
    * @throws ConfigException when {@code text} has another form or does not fit 63 bits
    */
@@ -27,8 +28,12 @@ public final class Units {
     String unit = matcher.group(2);
     long factor = 1;
     for (String name : BYTE_UNITS) {
-      if (unit.equals(name) || (unit.isEmpty() && factor == 1)) {
+      if (unit.matches(factor == 1 ? "[Bb]?" : "(?i)" + name.charAt(0) + "(iB|i|B)")) {
         return multiply(matcher.group(1), factor);
+      }
+      // Java counts these in 1024s, Kubernetes and Redis in 1000s.
+      if (unit.equalsIgnoreCase(name.substring(0, 1))) {
+        throw new ConfigException("'" + unit + "' is ambiguous: write " + matcher.group(1) + name);
       }
       factor *= 1024;
     }
@@ -47,15 +52,19 @@ public final class Units {
   }
 
   /**
-   * Parses a duration; the unit is required.
+   * Parses a duration; only 0 needs no unit.
    *
    * @throws ConfigException when {@code text} has another form or is above 63 bits of ms
    */
   public static Duration parseDuration(String text) {
+    if (text.equals("0")) {
+      return Duration.ZERO;
+    }
     Matcher matcher = match(text, "a time with a unit ms, s, m, h or d (500ms)");
     String unit = matcher.group(2);
     for (int i = 0; i < TIME_UNITS.length; i++) {
-      if (unit.equals(TIME_UNITS[i])) {
+      // M could mean months.
+      if (unit.equalsIgnoreCase(TIME_UNITS[i]) && !unit.equals("M")) {
         return Duration.ofMillis(multiply(matcher.group(1), TIME_MILLIS[i]));
       }
     }
@@ -83,9 +92,14 @@ public final class Units {
     return matcher;
   }
 
+  /** Rounds down, but not to 0, which turns some settings off. */
   private static long multiply(String number, long factor) {
+    BigDecimal product = new BigDecimal(number).multiply(BigDecimal.valueOf(factor));
+    if (product.signum() > 0 && product.compareTo(BigDecimal.ONE) < 0) {
+      throw new ConfigException("too small");
+    }
     try {
-      return Math.multiplyExact(Long.parseLong(number), factor);
+      return product.toBigInteger().longValueExact();
     } catch (ArithmeticException e) {
       throw new ConfigException("too large", e);
     }

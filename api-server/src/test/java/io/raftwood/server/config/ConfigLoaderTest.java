@@ -147,7 +147,10 @@ class ConfigLoaderTest {
         "http.host=a b | http.host: 'a b' is out of range; allowed: a host name or IPv4 address",
         "http.io-threads=257 | http.io-threads: '257' is out of range; allowed: 0..256",
         "http.body-max=33554433B | allowed: 1KiB..32MiB",
-        "http.body-max=1MB | 'MB' is not one of the units B, KiB, MiB, GiB, TiB",
+        "http.body-max=1M | 'M' is ambiguous: write 1MiB",
+        "disk.quota=0.5 | too small",
+        "http.request-timeout=1M | 'M' is not one of the units ms, s, m, h, d",
+        "http.body-max=1Mbit | 'Mbit' is not one of the units B, KiB, MiB, GiB, TiB",
         "disk.alarm-free=1MiB | is below disk.min-free, 512MiB",
         "http.bytes-in-flight-max=1MiB | is below http.body-max, 32MiB",
         "http.connections-max=0 | allowed: 1..1000000",
@@ -176,7 +179,7 @@ class ConfigLoaderTest {
         "cluster.initial-nodes=n1=h:1/h:2,n2=h:3/h:2 | 'h:2' occurs twice",
         "node.name=a/b | 1..64 characters",
         "node.data-dir= | node.data-dir: '' is out of range; allowed: a path",
-        "hustdb.strict=yes | neither true nor false; allowed: true or false",
+        "hustdb.strict=y | neither true nor false; allowed: true or false",
         "hustdb.decode-val=1 | neither true nor false",
         "log.level=loud | not one of trace, debug, info, warn, error",
         "log.format=xml | not one of text, json",
@@ -210,7 +213,7 @@ class ConfigLoaderTest {
         "http: {port: {a: 1}} | :1: expected a single value",
         "http: {port: 1 | not YAML",
         "http: {port: 0o17} | '0o17' cannot be used: not an integer",
-        "hustdb: {strict: yes} | 'yes' cannot be used: neither true nor false",
+        "hustdb: {strict: y} | 'y' cannot be used: neither true nor false",
         "cluster: {initial-nodes: [{name: n1, http: 'a:1'}]} | a node needs name, http and raft",
         "cluster: {initial-nodes: [{nam: n1}]} | unknown key 'nam' of a node; did you mean 'name'",
         "cluster: {initial-nodes: [{name: n1, http: a, raft: 'a:2'}]} | 'a' is not host:port",
@@ -226,6 +229,24 @@ class ConfigLoaderTest {
         .withMessageStartingWith(file.toString())
         .withMessageContaining(message)
         .withMessageNotContaining("\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "storage.block-cache, 1Gi, 1GiB",
+    "storage.block-cache, 512mb, 512MiB",
+    "storage.block-cache, 1.5 GB, 1536MiB",
+    "storage.block-cache, 2048kib, 2MiB",
+    "http.request-timeout, 2.5S, 2500ms",
+    "node.warm-up, 0, 0s",
+    "hustdb.strict, TRUE, true",
+    "hustdb.strict, yes, true",
+    "redis.allow-flush, Off, false",
+    "log.level, INFO, info",
+    "log.format, Json, json",
+  })
+  void spellingsOfOtherProgramsAreAccepted(String key, String spelling, String canonical) {
+    assertThat(load(key + "=" + spelling).config()).isEqualTo(load(key + "=" + canonical).config());
   }
 
   @Test
