@@ -60,3 +60,18 @@ tests:
             exp_annotations:
               summary: The cluster cannot go on growing
               runbook: docs/operations/runbook.md#raftwoodgrowthblocked
+
+  - name: one node was not upgraded
+    interval: 4m
+    input_series:
+      - {series: 'raftwood_feature_level{instance="a"}', values: "1x800"}
+      - {series: 'raftwood_feature_level_newest{instance="a"}', values: "2x800"}
+    alert_rule_test:
+      - {alertname: RaftwoodFeatureLevelHeldBack, eval_time: 40h, exp_alerts: []}
+      - alertname: RaftwoodFeatureLevelHeldBack
+        eval_time: 50h
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A node has kept the cluster from its next feature level for two days
+              runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback

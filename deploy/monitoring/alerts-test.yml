@@ -8,6 +8,7 @@ tests:
       - {series: 'up{job="raftwood", instance="a"}', values: "1x20"}
       - {series: 'up{job="raftwood", instance="b"}', values: "1x20"}
       - {series: 'up{job="raftwood", instance="c"}', values: "1x4 0x15"}
+      - {series: 'raftwood_alarms{instance="a", kind="down"}', values: "0x4 1x15"}
     alert_rule_test:
       - alertname: RaftwoodNodeDown
         eval_time: 3m
@@ -44,6 +45,127 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: a responds with no-quorum, runbook: docs/operations/runbook.md#raftwoodnoquorum}
+
+  - name: one pod of three is no target any more, then another
+    interval: 1m
+    input_series:
+      - {series: 'up{job="raftwood", instance="a"}', values: "1x6"}
+      - {series: 'up{job="raftwood", instance="b"}', values: "1x3 stale"}
+      - {series: 'up{job="raftwood", instance="c"}', values: "1 stale"}
+      - {series: 'raftwood_alarms{instance="a", kind="down"}', values: "0 1x2 2x2"}
+      - {series: 'raftwood_alarms{instance="b", kind="down"}', values: "0 1x2 stale"}
+    alert_rule_test:
+      - alertname: RaftwoodNodeDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "A node is unreachable"
+              runbook: docs/operations/runbook.md#raftwoodnodedown
+      - {alertname: RaftwoodMajorityDown, eval_time: 3m, exp_alerts: []}
+      - alertname: RaftwoodMajorityDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Half of the nodes or more are unreachable: groups have no majority"
+              runbook: docs/operations/runbook.md#raftwoodmajoritydown
+
+  - name: a node has been removed from the cluster
+    interval: 1m
+    input_series:
+      - {series: 'up{job="raftwood", instance="a"}', values: "1x3"}
+      - {series: 'up{job="raftwood", instance="b"}', values: "1 stale"}
+      - {series: 'raftwood_alarms{instance="a", kind="down"}', values: "0x3"}
+    alert_rule_test:
+      - {alertname: RaftwoodNodeDown, eval_time: 3m, exp_alerts: []}
+      - {alertname: RaftwoodMajorityDown, eval_time: 3m, exp_alerts: []}
+
+  - name: Redis clients suffer at a, but not at b, or at the nearly idle c
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="a", command="set", outcome="ok"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="a", command="set", outcome="no-quorum"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="a", command="set", outcome="overloaded"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="a", command="set", outcome="outcome-unknown"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="a", command="set", outcome="internal-fault"}', values: "_ 1x11"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="b", command="set", outcome="ok"}', values: "0+9000x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="b", command="set", outcome="error"}', values: "0+120x12"}
+      - {series: 'raftwood_redis_commands_total{job="raftwood", instance="c", command="set", outcome="error"}', values: "0+1x12"}
+      - {series: 'raftwood_redis_command_duration_seconds_bucket{instance="a", command="set", le="0.1"}', values: "0x12"}
+      - {series: 'raftwood_redis_command_duration_seconds_bucket{instance="a", command="set", le="1.0"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_command_duration_seconds_bucket{instance="a", command="set", le="+Inf"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_command_duration_seconds_bucket{instance="b", command="set", le="0.1"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_command_duration_seconds_bucket{instance="b", command="set", le="+Inf"}', values: "0+60x12"}
+      - {series: 'raftwood_redis_rejected_total{instance="a", reason="address"}', values: "0+1x12"}
+      - {series: 'raftwood_redis_scripts_aborted_total{instance="a", limit="steps"}', values: "0 1x11"}
+      - {series: 'raftwood_redis_subscribers_closed_total{instance="a", reason="slow"}', values: "0 1x11"}
+    alert_rule_test:
+      - alertname: RaftwoodNoQuorum
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "a responds with no-quorum"
+              runbook: docs/operations/runbook.md#raftwoodnoquorum
+      - alertname: RaftwoodOverloaded
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a is overloaded and rejects requests"
+              runbook: docs/operations/runbook.md#raftwoodoverloaded
+      - alertname: RaftwoodOutcomeUnknown
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a keeps responding with outcome-unknown"
+              runbook: docs/operations/runbook.md#raftwoodoutcomeunknown
+      - alertname: RaftwoodInternalFault
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a responded with internal-fault, which is a bug"
+              runbook: docs/operations/runbook.md#raftwoodinternalfault
+      - {alertname: RaftwoodInternalFault, eval_time: 12m, exp_alerts: []}
+      - alertname: RaftwoodConnectionsRefused
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, reason: address}
+            exp_annotations:
+              summary: "a rejects connections (address)"
+              runbook: docs/operations/runbook.md#raftwoodconnectionsrefused
+      - alertname: RaftwoodRedisSlow
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The p99 latency of Redis commands on a is above 0.5 s"
+              runbook: docs/operations/runbook.md#raftwoodredisslow
+      - alertname: RaftwoodRedisErrors
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "75% of the Redis commands on a fail"
+              runbook: docs/operations/runbook.md#raftwoodrediserrors
+      - alertname: RaftwoodScriptsAborted
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, limit: steps}
+            exp_annotations:
+              summary: "A script on a exceeded a limit (steps) and was rolled back"
+              runbook: docs/operations/runbook.md#raftwoodscriptsaborted
+      - {alertname: RaftwoodScriptsAborted, eval_time: 12m, exp_alerts: []}
+      - alertname: RaftwoodSubscribersClosed
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, reason: slow}
+            exp_annotations:
+              summary: "a closed subscribers (slow), which miss messages"
+              runbook: docs/operations/runbook.md#raftwoodsubscribersclosed
 
   - name: one disk is short of room, another full
     interval: 15s
@@ -279,21 +401,6 @@ tests:
             exp_annotations:
               summary: A leader gave up retaining its log for a replica that is being copied
               runbook: docs/operations/runbook.md#raftwoodcopyatrisk
-
-  - name: one node was not upgraded
-    interval: 4m
-    input_series:
-      - {series: 'raftwood_feature_level{instance="a"}', values: "1x800"}
-      - {series: 'raftwood_feature_level_newest{instance="a"}', values: "2x800"}
-    alert_rule_test:
-      - {alertname: RaftwoodFeatureLevelHeldBack, eval_time: 40h, exp_alerts: []}
-      - alertname: RaftwoodFeatureLevelHeldBack
-        eval_time: 50h
-        exp_alerts:
-          - exp_labels: {severity: warning}
-            exp_annotations:
-              summary: A node has kept the cluster from its next feature level for two days
-              runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
 
   - name: a group whose time lags, and one that has stepped over an outage
     interval: 15s

@@ -15,16 +15,19 @@
 groups:
   - name: raftwood
     rules:
+      # A node that is no target, such as a pod without an address, has no "up". The other nodes report it.
       - alert: RaftwoodNodeDown
-        expr: up{job="raftwood"} == 0
+        expr: up{job="raftwood"} == 0 or max(raftwood_alarms{kind="down"}) > sum(1 - up{job="raftwood"})
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is unreachable"
+          summary: '{{ or $labels.instance "A node" }} is unreachable'
           runbook: docs/operations/runbook.md#raftwoodnodedown
 
       - alert: RaftwoodMajorityDown
-        expr: count(up{job="raftwood"} == 1) <= count(up{job="raftwood"}) / 2 or absent(up{job="raftwood"} == 1)
+        expr: >-
+          count(up{job="raftwood"} == 1) <= count(up{job="raftwood"}) / 2 or absent(up{job="raftwood"} == 1)
+          or count(up{job="raftwood"} == 1) <= min(raftwood_alarms{kind="down"})
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -94,7 +97,9 @@ groups:
           runbook: docs/operations/runbook.md#raftwoodelections
 
       - alert: RaftwoodNoQuorum
-        expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="no-quorum"}[2m])) > 0
+        expr: >-
+          sum by (instance) (rate(raftwood_http_requests_total{outcome="no-quorum"}[2m])
+          or rate(raftwood_redis_commands_total{outcome="no-quorum"}[2m])) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -102,7 +107,9 @@ groups:
           runbook: docs/operations/runbook.md#raftwoodnoquorum
 
       - alert: RaftwoodOverloaded
-        expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="overloaded"}[5m])) > 0
+        expr: >-
+          sum by (instance) (rate(raftwood_http_requests_total{outcome="overloaded"}[5m])
+          or rate(raftwood_redis_commands_total{outcome="overloaded"}[5m])) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -110,15 +117,22 @@ groups:
           runbook: docs/operations/runbook.md#raftwoodoverloaded
 
       - alert: RaftwoodOutcomeUnknown
-        expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="outcome-unknown"}[5m])) > 0
+        expr: >-
+          sum by (instance) (rate(raftwood_http_requests_total{outcome="outcome-unknown"}[5m])
+          or rate(raftwood_redis_commands_total{outcome="outcome-unknown"}[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps responding with outcome-unknown"
           runbook: docs/operations/runbook.md#raftwoodoutcomeunknown
 
+      # The first fault creates its series, which is no increase.
       - alert: RaftwoodInternalFault
-        expr: sum by (instance) (increase(raftwood_http_requests_total{outcome="internal-fault"}[10m])) > 0
+        expr: >-
+          sum by (instance) (increase(raftwood_http_requests_total{outcome="internal-fault"}[10m])
+          or increase(raftwood_redis_commands_total{outcome="internal-fault"}[10m])) > 0
+          or sum by (instance) ({job="raftwood", outcome="internal-fault"}
+          unless last_over_time({job="raftwood", outcome="internal-fault"}[1h] offset 10m))
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} responded with internal-fault, which is a bug"
@@ -148,6 +162,40 @@ groups:
         annotations:
           summary: "The p99 latency of {{ $labels.op }} on {{ $labels.instance }} is above 0.5 s"
           runbook: docs/operations/runbook.md#raftwoodslow
+
+      - alert: RaftwoodRedisSlow
+        expr: >-
+          histogram_quantile(0.99, sum by (instance, le) (rate(raftwood_redis_command_duration_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The p99 latency of Redis commands on {{ $labels.instance }} is above 0.5 s"
+          runbook: docs/operations/runbook.md#raftwoodredisslow
+
+      # Libraries provoke some errors on purpose, such as NOSCRIPT and BUSYGROUP.
+      - alert: RaftwoodRedisErrors
+        expr: >-
+          (sum by (instance) (rate(raftwood_redis_commands_total{outcome!="ok"}[5m])) > 1)
+          / sum by (instance) (rate(raftwood_redis_commands_total[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ humanizePercentage $value }} of the Redis commands on {{ $labels.instance }} fail"
+          runbook: docs/operations/runbook.md#raftwoodrediserrors
+
+      - alert: RaftwoodScriptsAborted
+        expr: sum by (instance, limit) (increase(raftwood_redis_scripts_aborted_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A script on {{ $labels.instance }} exceeded a limit ({{ $labels.limit }}) and was rolled back"
+          runbook: docs/operations/runbook.md#raftwoodscriptsaborted
+
+      - alert: RaftwoodSubscribersClosed
+        expr: sum by (instance, reason) (increase(raftwood_redis_subscribers_closed_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} closed subscribers ({{ $labels.reason }}), which miss messages"
+          runbook: docs/operations/runbook.md#raftwoodsubscribersclosed
 
       - alert: RaftwoodLogSyncSlow
         expr: >-
@@ -206,7 +254,7 @@ groups:
           runbook: docs/operations/runbook.md#raftwoodversionsmixed
 
       - alert: RaftwoodConnectionsRefused
-        expr: rate(raftwood_http_rejected_total[5m]) > 0
+        expr: rate(raftwood_http_rejected_total[5m]) > 0 or rate(raftwood_redis_rejected_total[5m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
+import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** What {@code deploy/monitoring} names is there. */
 class MonitoringIT {
@@ -76,8 +78,12 @@ class MonitoringIT {
   }
 
   private String scrapeOfANodeInUse() throws Exception {
-    try (ProcessCluster cluster = ProcessCluster.start(ONE_NODE, directory);
+    int redisPort = FreePorts.take(1).get(0);
+    ClusterSpec spec = ONE_NODE.withEnvironment(0, Map.of("RAFTWOOD_REDIS_PORT", "" + redisPort));
+    try (ProcessCluster cluster = ProcessCluster.start(spec, directory);
+        Jedis redis = new Jedis("127.0.0.1", redisPort, 30_000);
         HustdbClient client = cluster.client(0, Duration.ofSeconds(30))) {
+      redis.set("a", "v");
       client.request("PUT", "/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request("POST", "/cache/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request(

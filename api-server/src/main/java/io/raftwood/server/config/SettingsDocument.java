@@ -22,7 +22,7 @@ public final class SettingsDocument {
 
       | value | examples | rule |
       |---|---|---|
-      | size | `512MiB`, `1.5Gi`, `512mb` | B (or no unit), KiB, MiB, GiB or TiB. `Mi` and `MB` mean MiB; a bare `M` is ambiguous |
+      | size | `512MiB`, `1.5Gi`, `512mb` | B (or none), KiB, MiB, GiB, TiB. `Mi` and `MB` mean MiB; `M` is refused |
       | duration | `500ms`, `1.5s`, `0` | ms, s, m, h or d |
       | boolean | `true`, `FALSE` | also `yes`, `no`, `on` and `off` |
 

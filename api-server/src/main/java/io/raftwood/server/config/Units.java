@@ -11,7 +11,8 @@ public final class Units {
   static final long MIB = 1L << 20;
   static final long GIB = 1L << 30;
 
-  private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?)\\s*([A-Za-z]*)");
+  private static final Pattern NUMBER =
+      Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?)\\s*([A-Za-z]*)");
   private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
   private static final String[] TIME_UNITS = {"ms", "s", "m", "h", "d"};
   private static final long[] TIME_MILLIS = {1, 1000, 60_000, 3_600_000, 86_400_000};
@@ -19,7 +20,8 @@ public final class Units {
   private Units() {}
 
   /**
-   * Reads a size; a bare number counts bytes. {@code Mi}, as in Kubernetes, and {@code mb}, as in Redis, are MiB.
+   * Reads a size; a bare number counts bytes. {@code Mi}, as in Kubernetes, and {@code mb}, as in
+   * Redis, are MiB.
    *
    * @throws ConfigException when {@code text} has another form or does not fit 63 bits
    */

@@ -17,8 +17,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
  * Parses the YAML files of nodes and clients.
  *
  * <p>A file is only composed into nodes, never constructed into objects: every scalar stays the
- * text that was written (no octal numbers, no {@code off} that becomes {@code false}), each node knows its line, and no tag
- * can name a class.
+ * text that was written (no octal numbers, no {@code off} that becomes {@code false}), each node
+ * knows its line, and no tag can name a class.
  */
 public final class YamlTree {
   private static final int CODE_POINTS_MAX = 1 << 20;

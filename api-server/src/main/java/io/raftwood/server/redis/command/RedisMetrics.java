@@ -58,6 +58,9 @@ public final class RedisMetrics {
             .labelNames("reason")
             .withoutExemplars()
             .register(registry);
+    // A rate misses the first refusals unless the series begins at 0.
+    refused.initLabelValues("connections");
+    refused.initLabelValues("address");
     GaugeWithCallback.builder()
         .name("raftwood_redis_connections")
         .help("Open connections of Redis' clients.")

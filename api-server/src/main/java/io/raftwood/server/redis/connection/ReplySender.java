@@ -62,7 +62,7 @@ record ReplySender(
     if (call.data().isPresent()) {
       context.metrics().statistics().lookedUp(call.data().get(), said);
     }
-    finish(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
+    finish(call, Failures.outcome(said));
   }
 
   /** Confirms {@code call}, whose memory a transaction has taken over. */

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.client.Failure;
+import io.raftwood.server.client.Outcome;
 
 /**
  * Maps failures to error replies. Clients retry automatically on {@code TRYAGAIN} and {@code
@@ -9,6 +10,18 @@ import io.raftwood.server.client.Failure;
  */
 public final class Failures {
   private Failures() {}
+
+  /**
+   * The outcome of {@code reply} in metrics. A connection's own memory limits count as overload.
+   */
+  public static String outcome(RedisReply reply) {
+    if (!(reply instanceof RedisReply.Error error)) {
+      return Outcome.OK.token();
+    }
+    boolean overloaded =
+        error.code().equals("TRYAGAIN") && error.message().startsWith("overloaded");
+    return overloaded ? Outcome.OVERLOADED.token() : "error";
+  }
 
   public static RedisReply.Error error(Failure failure) {
     String detail = failure.detail();

@@ -27,7 +27,7 @@ public final class OutputBufferAccount {
   /** What an element takes beside its value, encoded for the log or for the client. */
   private static final int FRAMING_BYTES = 8;
 
-  private static final RedisReply.Error OVER_BUDGET =
+  static final RedisReply.Error OVER_BUDGET =
       new RedisReply.Error(
           "TRYAGAIN", "overloaded, nothing was done: clients have too many large replies to read");
 
