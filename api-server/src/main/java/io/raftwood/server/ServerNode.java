@@ -91,7 +91,7 @@ public final class ServerNode implements AutoCloseable {
     ServerConfig config = loaded.config();
     Optional<TlsIdentity> identity = ConfigTranslation.identity(config.tls());
     node = new NodeReplication(config, identity, endings);
-    warmUp = new WarmUp(config.node().dataDir(), config.node().warmUp(), node.runtime);
+    warmUp = new WarmUp(config, node.runtime);
     drainDelay = config.node().drainDelay();
     RequestRouter router = node.route(config, warmUp);
     feeds =
@@ -150,7 +150,7 @@ public final class ServerNode implements AutoCloseable {
     }
     LOG.info("HTTP port {} is open", http.port());
     http.encryptedPort().ifPresent(port -> LOG.info("HTTPS port {} is open", port));
-    warmUp.start(http::privatePort);
+    warmUp.start(http);
     return node.membership
         .handshake()
         .start(node.runtime.ticker())

@@ -2,11 +2,14 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.fixtures.FreePorts;
 import io.raftwood.server.warmup.WarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,12 +26,16 @@ class WarmUpIT {
   /** The first node warms up; the others are warm from the start. */
   @Test
   void aColdNodeIsSparedAndLeavesNothingBehind() throws Exception {
+    int redisPort = FreePorts.take(1).get(0);
+    Map<String, String> withRedis = new HashMap<>(WARMS_UP);
+    withRedis.put("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort));
     ClusterSpec spec =
-        ClusterSpec.calm().with("raft.prefer-leader", "false").withEnvironment(0, WARMS_UP);
+        ClusterSpec.calm().with("raft.prefer-leader", "false").withEnvironment(0, withRedis);
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
       PlainHttp http = new PlainHttp(cluster);
       Path scratch = cluster.node(0).data().resolve(WarmUp.DIRECTORY);
       Await.until("the warm-up ends", LIMIT, () -> warmUps(cluster) == 1, cluster::logs);
+      assertRedisWasWarmedUnseen(cluster, redisPort);
       cluster.stop(0);
       assertThat(scratch).doesNotExist();
       Files.createDirectories(scratch.resolve("leader/log"));
@@ -68,6 +75,19 @@ class WarmUpIT {
           cluster::logs);
       assertThat(new PlainHttp(cluster).status(0, "PUT", "/put?key=k", "", "v")).isEqualTo(200);
     }
+  }
+
+  private static void assertRedisWasWarmedUnseen(ProcessCluster cluster, int port)
+      throws IOException {
+    assertThat(lines(cluster, DONE).get(0)).containsPattern("[1-9]\\d{3,} Redis commands");
+    try (RespClient redis = new RespClient(port)) {
+      assertThat(redis.ask("INFO", "everything"))
+          .contains("total_connections_received:1\r", "connected_clients:1\r")
+          .doesNotContain("cmdstat_evalsha", "db0:", "db1:");
+    }
+    assertThat(new PlainHttp(cluster).ask(0, "GET", "/metrics", "", "").text())
+        .contains("raftwood_multi_slot_requests_total 0")
+        .doesNotContain("evalsha");
   }
 
   /** Whether the first node is ready but for its warm-up. */

@@ -128,17 +128,13 @@ record DevCluster(List<DevNode> nodes, int groups) {
   }
 
   /**
-   * Writes every node's file and checks that it can be used. No node gets a port for Redis.
+   * Writes every node's file and checks that it can be used.
    *
    * @param environment of the nodes' processes
    * @param flags {@code key=value}, for all nodes
+   * @param redisPorts by node name, like {@code sentinelPorts}; 0 or absent = none
    * @throws ConfigException when a flag or variable cannot be used
    */
-  void write(Map<String, String> environment, List<String> flags) {
-    write(environment, flags, Map.of(), Map.of());
-  }
-
-  /** Like {@link #write(Map, List)}, with Redis and Sentinel ports by node name; 0 = none. */
   void write(
       Map<String, String> environment,
       List<String> flags,

@@ -5,14 +5,18 @@ import io.raftwood.bench.servers.FreePorts;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.NodeLaunch;
+import io.raftwood.server.warmup.RedisClients;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
@@ -41,17 +45,20 @@ final class TrainingRun implements AutoCloseable {
           NodeClient.Request.of("GET", "/admin/status"));
 
   private final DevCluster cluster;
+  private final Map<String, Integer> redisPorts = new TreeMap<>();
 
-  private TrainingRun(DevCluster cluster) {
+  private TrainingRun(DevCluster cluster, int redisPort) {
     this.cluster = cluster;
+    cluster.nodes().forEach(node -> redisPorts.put(node.name(), redisPort + redisPorts.size()));
   }
 
   /** A run that keeps its files in {@code directory} until it is closed. */
   static TrainingRun in(Path directory) throws IOException {
     int nodes = NodeLaunch.keepsProfiles() ? 2 : 1;
-    int port = FreePorts.consecutive(2 * nodes);
+    int port = FreePorts.consecutive(3 * nodes);
     return new TrainingRun(
-        DevCluster.plan(directory, new DevCluster.Shape(nodes, nodes, port, port + nodes)));
+        DevCluster.plan(directory, new DevCluster.Shape(nodes, nodes, port, port + nodes)),
+        port + 2 * nodes);
   }
 
   /**
@@ -65,7 +72,9 @@ final class TrainingRun implements AutoCloseable {
     // Without a warm-up the JIT has full priority, and profiles more in the same time.
     cluster.write(
         Map.of(),
-        List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true", "node.warm-up=0s"));
+        List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true", "node.warm-up=0s"),
+        redisPorts,
+        Map.of());
     NodeClient client = new NodeClient();
     ReadyWait wait = new ReadyWait(client, err, false);
     try {
@@ -77,16 +86,51 @@ final class TrainingRun implements AutoCloseable {
       for (NodeClient.Request request : REQUESTS) {
         client.ask(request, first.node().http().toString(), RESPONSE);
       }
+      loadRedis(err, 0, 2);
       if (NodeLaunch.keepsProfiles()) {
         long part = load.toMillis() / 18;
-        load(err, 12 * part, "--mix", "put");
-        load(err, 3 * part, "--mix", "put", "--connections", "256");
+        // In turns: a method's profile stops growing once it is optimized.
+        loadRedis(err, part, 2);
+        for (int turn = 0; turn < 2; turn++) {
+          load(err, 3 * part, "--mix", "put");
+          loadRedis(err, 3 * part, 16);
+        }
+        load(err, 2 * part, "--mix", "put", "--connections", "256");
         load(err, part, "--mix", "get");
         load(err, part, "--mix", "get", "--consistency", "linearizable");
         load(err, part, "--mix", "get2");
       }
     } finally {
       DevProcesses.stop(cluster.nodes(), LIMIT);
+    }
+  }
+
+  /** Sends each command at least once, over {@code connections} to each node. */
+  private void loadRedis(PrintWriter err, long millis, int connections) throws IOException {
+    List<Socket> sockets = new ArrayList<>();
+    try {
+      for (DevNode node : cluster.nodes()) {
+        for (int i = 0; i < connections; i++) {
+          Socket socket = new Socket(node.node().http().host(), redisPorts.get(node.name()));
+          sockets.add(socket);
+          socket.setSoTimeout((int) RESPONSE.toMillis());
+        }
+      }
+      // A new cluster may still be moving its leaders, which must not fail an installation.
+      AtomicReference<String> firstError = new AtomicReference<>();
+      RedisClients clients =
+          new RedisClients(sockets, error -> firstError.compareAndSet(null, error));
+      long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
+      while (clients.passes() == 0 || System.nanoTime() - end < 0) {
+        clients.round();
+      }
+      if (firstError.get() != null) {
+        err.println("warning: a Redis command of the training run got " + firstError.get());
+      }
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
     }
   }
 

@@ -1,8 +1,12 @@
 package io.raftwood.server.http;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.SyncStatus;
+import io.raftwood.kv.KvStore;
 import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.SlowLog;
+import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CrossSiteGuard;
@@ -13,6 +17,8 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
+import io.raftwood.server.http.hustdb.KvHandler;
+import io.raftwood.server.http.hustdb.RecordRequests;
 import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -41,6 +47,22 @@ record HttpContext(
   /** The response to {@code TRACE} and {@code CONNECT}; it lists the allowed methods. */
   private static final Reply NO_TRACE =
       Reply.of(Outcome.METHOD_NOT_ALLOWED, "GET, HEAD, POST, PUT, DELETE, OPTIONS");
+
+  /** A context for the key endpoints of {@code records}, whose requests are counted nowhere. */
+  HttpContext forRecords(KvStore records, SyncStatus sync, SharedContext shared) {
+    return new HttpContext(
+        settings,
+        new Routes(new KvHandler(new RecordRequests(records, sync, settings)).routes()),
+        table,
+        responder,
+        shared.budget(),
+        shared.replies(),
+        new HttpMetrics(new PrometheusRegistry()),
+        new AccessControl(shared.access()),
+        crossSite,
+        shared.slow(),
+        shared.draining());
+  }
 
   /** The route for {@code path}, or one that rejects the request's method. */
   Route route(HttpServerExchange exchange, String path) {

@@ -12,6 +12,7 @@ import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.port.ClientPorts;
 import io.raftwood.server.client.port.ConnectionGate;
 import io.raftwood.server.client.port.PlaintextRejectionConduit;
+import io.raftwood.server.client.port.PrivatePort;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.client.settings.HttpSettings;
@@ -110,13 +111,13 @@ public final class HttpEndpoint {
   /**
    * The listener that serves the routes of {@code served} on connections passed to {@link #open}.
    */
-  HttpOpenListener opener(HttpContext served) {
+  private HttpOpenListener opener(HttpContext served) {
     HttpOpenListener made = new HttpOpenListener(buffers, options(served.settings()));
     made.setRootHandler(new RootHandler(served));
     return made;
   }
 
-  void open(StreamConnection connection, HttpOpenListener served) {
+  private void open(StreamConnection connection, HttpOpenListener served) {
     HttpLimits limits = context.settings().limits();
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     source.setConduit(
@@ -160,7 +161,8 @@ public final class HttpEndpoint {
 
   /** A port for this process alone that serves {@code records}; call after {@link #start}. */
   public PrivatePort privatePort(KvStore records) {
-    return new PrivatePort(this, context, records, sync);
+    HttpOpenListener served = opener(context.forRecords(records, sync, shared.isolated()));
+    return new PrivatePort(shared, (connection, turns) -> open(connection, served));
   }
 
   /** The port that {@link #start} bound. */

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** The cluster's feature level as this node knows it, and this node's part in raising it. */
@@ -142,10 +143,18 @@ public final class NodeLevels {
 
   /** Refuses to send what a member of the cluster may be unable to read. */
   public RequestRules rules(Predicate<Query> isShort) {
+    return rules(isShort, this::level, this::expectedLevel);
+  }
+
+  /**
+   * The same for a cluster that is at {@code level}, and may turn out to be at {@code expected}.
+   */
+  public static RequestRules rules(
+      Predicate<Query> isShort, IntSupplier level, IntSupplier expected) {
     List<Machine> machines = new ArrayList<>(GroupMachines.ofAllFamilies());
     machines.add(new CacheMachine(new CacheActivity()));
     LevelGate gate = new LevelGate("the cluster", machines);
-    return new LevelRules(gate, isShort, this::level, this::expectedLevel);
+    return new LevelRules(gate, isShort, level, expected);
   }
 
   /** The cluster's level, or the higher one that a node which has just started expects. */

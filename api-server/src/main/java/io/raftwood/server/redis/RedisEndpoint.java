@@ -13,6 +13,7 @@ import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.ClientPorts;
 import io.raftwood.server.client.port.ConnectionGate;
+import io.raftwood.server.client.port.PrivatePort;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.redis.command.ClientCommands;
@@ -228,9 +229,7 @@ public final class RedisEndpoint {
    * @throws IOException when an address cannot be bound
    */
   public void start(SentinelPort sentinel) throws IOException {
-    BiFunction<Session, Boolean, Consumer<ReplyWriter>> ofItself =
-        (session, encrypted) -> out -> SentinelCommands.announce(session, view, out);
-    listen(Kind.REDIS, Kind.REDIS_TLS, settings.redis(), new Protocol(context, false, ofItself));
+    listen(Kind.REDIS, Kind.REDIS_TLS, settings.redis(), redis());
     RedisContext ofSentinel =
         new RedisContext(
             context.shared(),
@@ -244,6 +243,19 @@ public final class RedisEndpoint {
         Kind.SENTINEL_TLS,
         settings.sentinel(),
         new Protocol(ofSentinel, true, sentinel::announcer));
+  }
+
+  /** A port for this process alone; it needs no {@link #start}. */
+  public PrivatePort privatePort() {
+    return new PrivatePort(
+        context.shared(), (connection, turns) -> open(redis(), connection, turns));
+  }
+
+  private Protocol redis() {
+    return new Protocol(
+        context,
+        false,
+        (session, encrypted) -> out -> SentinelCommands.announce(session, view, out));
   }
 
   /**

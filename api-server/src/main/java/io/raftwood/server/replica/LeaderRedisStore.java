@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DatabaseKey;
+import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
@@ -16,6 +17,7 @@ import io.raftwood.redis.store.RedisStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Reads strings and small objects straight from the replicas that lead on this node. A pipeline of
@@ -23,7 +25,8 @@ import java.util.function.BiFunction;
  *
  * @param store executes everything else
  */
-public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, ReplicaHost replicas)
+public record LeaderRedisStore(
+    RedisStore store, ClusterDirectory cluster, Function<String, Optional<JRaftGroup>> replicas)
     implements DelegatingRedisStore {
   /** After values of this total size, the client must get a chance to read them. */
   private static final int BYTES_AT_ONCE = 16 << 10;
@@ -60,7 +63,7 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
     int epoch = cluster.slotEpoch();
     Optional<GroupRecord> group = groupOf(database, keys.get(0));
     return group
-        .flatMap(record -> replicas.replica(record.name()))
+        .flatMap(record -> replicas.apply(record.name()))
         .flatMap(
             replica ->
                 replica.queryByLease(

@@ -1,10 +1,21 @@
 package io.raftwood.server.warmup;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.SharedBudget;
+import io.raftwood.cluster.CacheRoster;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.RuleChange;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.kv.KvStore;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.NodeReport;
+import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
@@ -14,6 +25,8 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
@@ -21,9 +34,12 @@ import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.raft.jraft.ReplicaSpec;
 import io.raftwood.raft.jraft.SplitHost;
-import io.raftwood.routing.GroupLocator;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.member.NodeLevels;
 import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.route.DirectoryLocator;
+import io.raftwood.server.route.QueryCost;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import java.nio.file.Path;
@@ -34,21 +50,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /**
- * A group that no cluster map knows, with all its replicas in this process. The leader is its only
- * voter, so it needs no election. If the node can reach its own port, a learner gets the entries
- * through that. One thread starts and closes it.
+ * A group in a cluster map of its own, with all its replicas in this process. The leader is its
+ * only voter, so it needs no election. If the node can reach its own port, a learner gets the
+ * entries through that. One thread starts and closes it.
  */
 final class ScratchGroup implements AutoCloseable {
   /** No group of a cluster has this name. */
   static final String NAME = "warm-up";
 
-  private static final String LEADER = "leader";
+  static final String LEADER = "leader";
   private static final String LEARNER = "learner";
+
+  /** The nodes that take requests: the leader's, and one that forwards them. */
+  static final List<String> NODES = List.of(LEADER, LEARNER);
+
+  static final IntSupplier LEVEL = () -> FeatureLevel.NEWEST;
+
   private static final long MIB = 1 << 20;
   private static final RocksDbSettings STORAGE = new RocksDbSettings(MIB, 4 * MIB, MIB, 1);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** With hash tags, like a new cluster. */
+  private static final Sharding SHARDING =
+      new Sharding(
+          SlotRule.HASH_TAGS,
+          new RuleChange(1, RuleChange.Stage.IDLE, 1, "", Optional.empty()),
+          List.of(),
+          Optional.empty(),
+          Optional.empty());
+
+  final ClusterDirectory cluster = new ClusterDirectory();
+
+  /** Its clock stands still, so one report stays fresh. */
+  final StatusBoard board = new StatusBoard(() -> 0);
+
+  final GroupMachines machines =
+      new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false)
+          .counting(cluster.crossings(), group -> true);
+  final SharedBudget eventBudget = new SharedBudget(MIB);
 
   private final JRaftRuntime runtime;
   private final Path directory;
@@ -64,19 +106,23 @@ final class ScratchGroup implements AutoCloseable {
     this.faults = faults;
   }
 
-  /**
-   * Starts the replicas. Blocks.
-   *
-   * @return the records as the leader's node reaches them, and as another node does
-   */
-  List<KvStore> start() {
+  /** Starts the replicas. Blocks. */
+  void start() {
+    cluster.offer(map());
     List<PeerId> learners = runtime.ownPort().isPresent() ? List.of(peer(LEARNER)) : List.of();
     ReplicaSpec.Founders founders = new ReplicaSpec.Founders(List.of(peer(LEADER)), learners);
     if (!learners.isEmpty()) {
       start(LEARNER, founders);
     }
     start(LEADER, founders);
-    RequestRouter leaders = router(LEADER);
+    write(new KernelCommand.RaiseLevel(FeatureLevel.NEWEST));
+    write(
+        new KernelCommand.AdoptRule(
+            SlotRange.ALL, SHARDING.rule(), SHARDING.slotEpoch(), SHARDING.rule()));
+    board.accept(new NodeReport(id, LEADER, id, 1, List.of(replicas.get(LEADER).status())));
+  }
+
+  private void write(KernelCommand command) {
     RequestOptions options =
         new RequestOptions(
             ReadConsistency.LINEARIZABLE,
@@ -84,10 +130,7 @@ final class ScratchGroup implements AutoCloseable {
             Deadline.after(PATIENCE),
             Optional.empty(),
             runtime.ticker());
-    leaders
-        .write(NAME, new KernelCommand.RaiseLevel(FeatureLevel.NEWEST).toCommand(), options)
-        .join();
-    return List.of(new ReplicatedKvStore(leaders), new ReplicatedKvStore(router(LEARNER)));
+    router(LEADER).write(NAME, command.toCommand(), options).join();
   }
 
   private void start(String role, ReplicaSpec.Founders founders) {
@@ -102,12 +145,12 @@ final class ScratchGroup implements AutoCloseable {
             founders,
             new ReplicaDirectory(directory.resolve(role)),
             store,
-            GroupMachines.ofAllFamilies(),
+            machines.machines(NAME),
             List.of(),
             new AdmissionBudget(MIB),
             ReplicaDiskSpace.AMPLE,
             new ChangeRing(() -> MIB),
-            new SharedBudget(MIB).newRing(),
+            eventBudget.newRing(),
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
             faults,
             SplitHost.NONE);
@@ -119,16 +162,39 @@ final class ScratchGroup implements AutoCloseable {
     return new PeerId(address.host(), address.port(), role.equals(LEADER) ? 0 : 1);
   }
 
-  private RequestRouter router(String role) {
+  /** The learner's address is only a name. It is no host of the group, so nothing dials it. */
+  private ClusterMap map() {
+    NodeAddress here = runtime.address();
+    return new ClusterMap(
+        id,
+        1,
+        List.of(
+            new NodeRecord(LEADER, here, here, id, 0, 1),
+            new NodeRecord(LEARNER, here, new NodeAddress("learner.invalid", 1), id, 1, 1)),
+        List.of(new GroupRecord(NAME, 0, InitialPlacement.SLOTS, List.of(LEADER), List.of())),
+        CacheRoster.NONE,
+        SHARDING);
+  }
+
+  /** The records as each of the {@link #NODES} reaches them. */
+  List<KvStore> records() {
+    return NODES.stream().map(this::router).<KvStore>map(ReplicatedKvStore::new).toList();
+  }
+
+  /** The learner serves no reads: it would often wait for a heartbeat to know of a commit. */
+  Optional<JRaftGroup> replicaOn(String node) {
+    return node.equals(LEADER) ? Optional.ofNullable(replicas.get(LEADER)) : Optional.empty();
+  }
+
+  RequestRouter router(String node) {
     return new RequestRouter(
-        new Locator(role, runtime.address()),
-        // The learner serves no reads: it would often wait for a heartbeat to know of a commit.
-        group -> leader().filter(replica -> role.equals(LEADER)),
+        new DirectoryLocator(node, cluster, board),
+        group -> replicaOn(node).map(RaftGroup.class::cast),
         runtime.ownPort().orElse(runtime.transport()),
         runtime.ticker(),
         PATIENCE,
         PATIENCE,
-        query -> true);
+        NodeLevels.rules(query -> !QueryCost.isLong(query), LEVEL, LEVEL));
   }
 
   /** The replica that forwarded requests are for, while it runs. Thread-safe. */
@@ -140,32 +206,9 @@ final class ScratchGroup implements AutoCloseable {
   @Override
   public void close() {
     // The leader first: it would complain of a learner that is gone.
-    for (String role : List.of(LEADER, LEARNER)) {
+    for (String role : NODES) {
       Optional.ofNullable(replicas.remove(role)).ifPresent(JRaftGroup::close);
     }
     tablets.forEach(RocksDbTabletStore::close);
-  }
-
-  /** Each replica counts as a node of its own, and both are at this node's address. */
-  private record Locator(String self, NodeAddress address) implements GroupLocator {
-    @Override
-    public Optional<String> groupOf(int slot) {
-      return Optional.of(NAME);
-    }
-
-    @Override
-    public Optional<String> leaderOf(String group) {
-      return Optional.of(LEADER);
-    }
-
-    @Override
-    public List<String> hostsOf(String group) {
-      return List.of(LEADER);
-    }
-
-    @Override
-    public Optional<NodeAddress> raftAddressOf(String node) {
-      return Optional.of(address);
-    }
   }
 }

@@ -1,18 +1,27 @@
 package io.raftwood.server.warmup;
 
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.kv.KvStore;
+import io.raftwood.membership.report.WarmingNodes;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.server.http.PrivatePort;
+import io.raftwood.server.client.port.PrivatePort;
+import io.raftwood.server.config.RedisConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.storage.DurableFiles;
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,34 +35,39 @@ public final class WarmUp implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
-  /** The quick compiler takes a method after 200 calls, and several requests share an entry. */
-  private static final int REQUESTS = 6_000;
+  /**
+   * The quick compiler takes a method after 200 calls. The requests of a round share an entry, and
+   * each Redis command gets about as many calls.
+   */
+  private static final int ROUNDS = 375;
 
+  private static final int CONNECTIONS_PER_PORT = 8;
+  private static final int RESPONSE_MILLIS = 5_000;
   private static final Duration END_TIME = Duration.ofSeconds(5);
 
+  private final String self;
   private final Path directory;
   private final Duration limit;
+  private final RedisConfig redis;
   private final JRaftRuntime runtime;
+  private final List<Socket> sockets = new ArrayList<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile Optional<ScratchGroup> scratch = Optional.empty();
   private volatile boolean begun;
   private volatile boolean enough;
 
-  /** The warm-up takes at most {@code limit}, which may be zero. */
-  public WarmUp(Path dataDirectory, Duration limit, JRaftRuntime runtime) {
-    this.directory = dataDirectory.resolve(DIRECTORY);
-    this.limit = limit;
+  public WarmUp(ServerConfig config, JRaftRuntime runtime) {
+    this.self = config.node().name();
+    this.directory = config.node().dataDir().resolve(DIRECTORY);
+    this.limit = config.node().warmUp();
+    this.redis = config.redis();
     this.runtime = runtime;
   }
 
-  /**
-   * Begins, on a thread of its own, once the node's ports are open.
-   *
-   * @param ports opens a private HTTP port for a store
-   */
-  public void start(Function<KvStore, PrivatePort> ports) {
+  /** Begins, on a thread of its own, once the node's ports are open. */
+  public void start(HttpEndpoint http) {
     begun = true;
-    Daemons.start("warm-up", () -> run(ports));
+    Daemons.start("warm-up", () -> run(http));
   }
 
   /** Whether the warm-up is in progress, so that clients should prefer other nodes. */
@@ -68,12 +82,12 @@ public final class WarmUp implements AutoCloseable {
         : Optional.empty();
   }
 
-  private void run(Function<KvStore, PrivatePort> ports) {
+  private void run(HttpEndpoint http) {
     // A node that was killed may have left scratch data.
     deleteScratchData();
     try {
       if (isInProgress()) {
-        exercise(ports);
+        exercise(http);
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
       LOG.warn("the warm-up has ended early; the node keeps running: {}", e.toString());
@@ -85,25 +99,79 @@ public final class WarmUp implements AutoCloseable {
     }
   }
 
-  private void exercise(Function<KvStore, PrivatePort> ports)
-      throws IOException, InterruptedException {
+  private void exercise(HttpEndpoint http) throws IOException, InterruptedException {
     long start = System.nanoTime();
     // A disk that hangs must not keep the node from being ready.
     var unused =
         runtime.ticker().schedule(() -> enough = true, limit.toNanos(), TimeUnit.NANOSECONDS);
-    int responded = 0;
+    int responses = 0;
+    int replies = 0;
     try (ScratchGroup group = new ScratchGroup(runtime, directory, this::fault);
-        ScratchClients clients = new ScratchClients()) {
+        ScratchRedis services = new ScratchRedis(group, runtime);
+        Closeable connections = this::disconnect) {
       scratch = Optional.of(group);
-      for (KvStore records : group.start()) {
-        clients.connect(ports.apply(records));
-      }
-      while (!enough && responded < REQUESTS) {
-        responded += clients.round();
+      runtime.ownPort().ifPresent(this::greet);
+      group.start();
+      HttpClients httpClients =
+          new HttpClients(connect(group.records().stream().map(http::privatePort).toList()));
+      RedisClients redisClients =
+          new RedisClients(
+              connect(hasRedisPort() ? services.start(redis, http.shared()) : List.of()),
+              error -> {
+                throw new IllegalStateException("a Redis command got " + error);
+              });
+      // In turns, so that the profiles of shared code have both before it is compiled.
+      for (int round = 0; !enough && round < ROUNDS; round++) {
+        responses += httpClients.round();
+        replies += redisClients.round();
       }
     }
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    LOG.info("warmed up with {} requests in {} ms", responded, millis);
+    LOG.info(
+        "warmed up with {} HTTP requests and {} Redis commands in {} ms",
+        responses,
+        replies,
+        millis);
+  }
+
+  /**
+   * A JVM's first connection can take longer than JRaft waits for that to the learner, and JRaft
+   * would log errors. So a message whose failure does not matter goes first.
+   */
+  private void greet(PeerTransport ownPort) {
+    ownPort
+        .call(
+            runtime.address(),
+            PeerMessageKind.WARMING,
+            WarmingNodes.message(self),
+            Duration.ofMillis(RESPONSE_MILLIS))
+        .handle((reply, failure) -> reply)
+        .join();
+  }
+
+  private boolean hasRedisPort() {
+    return redis.bound(RedisConfig.PORT) > 0 || redis.bound(RedisConfig.TLS_PORT) > 0;
+  }
+
+  private List<Socket> connect(List<PrivatePort> ports) throws IOException, InterruptedException {
+    List<Socket> connected = new ArrayList<>();
+    for (PrivatePort port : ports) {
+      List<Socket> some = Stream.generate(Socket::new).limit(CONNECTIONS_PER_PORT).toList();
+      sockets.addAll(some);
+      for (Socket socket : some) {
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(RESPONSE_MILLIS);
+      }
+      port.connect(some);
+      connected.addAll(some);
+    }
+    return connected;
+  }
+
+  private void disconnect() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
   }
 
   private void fault(String what, Throwable cause) {

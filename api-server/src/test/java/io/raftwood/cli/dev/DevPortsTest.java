@@ -51,14 +51,14 @@ class DevPortsTest {
   @Test
   void theShapeOfAClusterThatNeverStartedBindsNobody() {
     DevCluster.plan(directory, new DevCluster.Shape(3, 1, 10_000, 10_100))
-        .write(Map.of(), List.of());
+        .write(Map.of(), List.of(), Map.of(), Map.of());
     assertThat(dev(taken.getLocalPort(), 10_200).err()).contains("choose others");
   }
 
   @Test
   void aClusterThatHasDataKeepsItsPorts() throws IOException {
     DevCluster.plan(directory, new DevCluster.Shape(1, 1, taken.getLocalPort(), 10_100))
-        .write(Map.of(), List.of());
+        .write(Map.of(), List.of(), Map.of(), Map.of());
     Files.createDirectories(directory.resolve("n1"));
     assertThat(dev(taken.getLocalPort(), 10_100).err())
         .contains("keeps its ports")
@@ -74,7 +74,7 @@ class DevPortsTest {
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isZero();
     cluster.write(Map.of(), List.of(), Map.of("n2", 12_001), Map.of());
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(12_000);
-    cluster.write(Map.of(), List.of());
+    cluster.write(Map.of(), List.of(), Map.of(), Map.of());
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(6379);
   }
 

@@ -13,6 +13,7 @@ import io.raftwood.server.client.access.CredentialCheck;
 import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HttpSettings;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,8 @@ public record SharedContext(
     LongReads longReads,
     AtomicBoolean leaving,
     AtomicBoolean draining) {
+  private static final Duration NEVER_SLOW = Duration.ofDays(1);
+
   /** A context with budgets that follow from the heap and {@code settings}. */
   public static SharedContext of(
       HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
@@ -50,6 +53,21 @@ public record SharedContext(
         account.part(settings.limits().bytesInFlightMax()),
         new SlowLog(settings.slow(), System::nanoTime),
         new LongReads(),
+        new AtomicBoolean(),
+        new AtomicBoolean());
+  }
+
+  /** A context on the same threads that asks for no password, and has its own memory and flags. */
+  public SharedContext isolated() {
+    ByteBudget account = new ByteBudget(budget.account().limit());
+    return new SharedContext(
+        settings,
+        ports,
+        new Authentication(false, access.users(), access.check()),
+        account.part(budget.limit()),
+        account.part(replies.limit()),
+        new SlowLog(NEVER_SLOW, System::nanoTime),
+        longReads,
         new AtomicBoolean(),
         new AtomicBoolean());
   }

@@ -59,11 +59,6 @@ public final class AccessControl {
     this.check = authentication.check();
   }
 
-  /** A copy with authentication turned off. */
-  public AccessControl open() {
-    return new AccessControl(new Authentication(false, users, check));
-  }
-
   private static CompletableFuture<Reply> done(Reply reply) {
     return CompletableFuture.completedFuture(reply);
   }

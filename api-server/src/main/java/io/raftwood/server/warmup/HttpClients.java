@@ -1,39 +1,27 @@
 package io.raftwood.server.warmup;
 
-import io.raftwood.server.http.PrivatePort;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /** A few connections that put, get and delete keys as clients do. For one thread. */
-final class ScratchClients implements AutoCloseable {
-  private static final int CONNECTIONS_PER_PORT = 8;
+final class HttpClients {
   private static final int KEYS = 2_000;
   private static final int VALUE_BYTES_MAX = 300;
-  private static final int RESPONSE_MILLIS = 5_000;
   private static final String HEAD =
       " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: raftwood\r\nAccept: */*\r\n";
   private static final String HEAD_END = "\r\n\r\n";
   private static final String LENGTH = "Content-Length: ";
 
-  private final List<Socket> sockets = new ArrayList<>();
+  private final List<Socket> sockets;
   private final SplittableRandom random = new SplittableRandom(1);
   private final byte[] buffer = new byte[4096];
 
-  /** Opens some connections to {@code port}. Blocks. */
-  void connect(PrivatePort port) throws IOException, InterruptedException {
-    int first = sockets.size();
-    for (int i = 0; i < CONNECTIONS_PER_PORT; i++) {
-      Socket socket = new Socket();
-      sockets.add(socket);
-      socket.setTcpNoDelay(true);
-      socket.setSoTimeout(RESPONSE_MILLIS);
-    }
-    port.connect(sockets.subList(first, sockets.size()));
+  HttpClients(List<Socket> sockets) {
+    this.sockets = sockets;
   }
 
   /**
@@ -88,12 +76,5 @@ final class ScratchClients implements AutoCloseable {
     int length =
         Integer.parseInt(response, field + LENGTH.length(), response.indexOf('\r', field), 10);
     return response.length() >= end + HEAD_END.length() + length;
-  }
-
-  @Override
-  public void close() throws IOException {
-    for (Socket socket : sockets) {
-      socket.close();
-    }
   }
 }

@@ -1,0 +1,149 @@
+package io.raftwood.server.redis.assembly;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.Event;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.RetryKeys;
+import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.blocking.BlockingHost;
+import io.raftwood.redis.pubsub.PubSub;
+import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.store.KeyedWrites;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.redis.store.StorePolicy;
+import io.raftwood.redis.tracking.Invalidator;
+import io.raftwood.redis.tracking.TrackingTable;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.config.RedisConfig;
+import io.raftwood.server.redis.RedisEndpoint;
+import io.raftwood.server.redis.RedisSettings;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.replica.LeaderRedisStore;
+import io.raftwood.server.route.DataGroupClient;
+import io.raftwood.server.route.DirectoryLocator;
+import io.raftwood.watch.EventFeed;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A Redis endpoint and what is behind it: store, blocking calls, pub/sub and tracking. */
+public final class RedisService {
+  private final RedisHost host;
+  private final KvGroups groups;
+  private final Blocking blocking;
+  private final PubSub pubSub;
+  private final RedisEndpoint endpoint;
+
+  private record WithBlocking(RedisStore store, Optional<Blocking> blocking)
+      implements DelegatingRedisStore {}
+
+  /** Starts the thread for blocking calls; binds nothing. */
+  public RedisService(
+      RedisConfig config,
+      RedisSettings settings,
+      SharedContext shared,
+      RedisHost host,
+      NodeView view,
+      PrometheusRegistry registry) {
+    this.host = host;
+    RequestRouter router = host.router();
+    groups = new ReplicatedKvGroups(new DataGroupClient(router, host.cluster()));
+    blocking = new Blocking(blockingHost(), config.redeliver());
+    pubSub =
+        new PubSub(
+            new PubSub.Node(host.name(), host.life(), groups, router, host.events(), host.timer()));
+    RetryKeys keys = new RetryKeys(host.level());
+    endpoint =
+        new RedisEndpoint(
+            settings,
+            shared,
+            store(config, keys),
+            new RedisEndpoint.Pushes(pubSub, invalidator(shared.replies().account())),
+            () -> router.bundle(keys),
+            view,
+            registry);
+  }
+
+  public RedisEndpoint endpoint() {
+    return endpoint;
+  }
+
+  public Blocking blocking() {
+    return blocking;
+  }
+
+  public PubSub pubSub() {
+    return pubSub;
+  }
+
+  private BlockingHost blockingHost() {
+    return new BlockingHost(
+        new DirectoryLocator(host.name(), host.cluster(), host.board()),
+        group -> host.replicas().apply(group).map(RaftGroup.class::cast),
+        host.router(),
+        groups,
+        host.transport(),
+        host.board()::silence,
+        this::follow);
+  }
+
+  private RedisStore store(RedisConfig config, RetryKeys keys) {
+    RedisStore routed =
+        new ReplicatedRedisStore(
+            new KeyedWrites(host.router(), keys),
+            groups,
+            new StorePolicy(
+                config::mayFlush, config.crossGroupWrites(), config.workMax(), host.level()),
+            host.cluster().crossings(),
+            host.mayLackPins());
+    return new WithBlocking(
+        new LeaderRedisStore(routed, host.cluster(), host.replicas()), Optional.of(blocking));
+  }
+
+  /** The table gets a sixth of the memory for clients, which is a sixteenth of the heap. */
+  private Invalidator invalidator(ByteBudget memory) {
+    TrackingTable table =
+        new TrackingTable(
+            memory.limit() / 6,
+            bytes -> {
+              if (bytes > 0) {
+                memory.acquire(bytes);
+              } else {
+                memory.release(-bytes);
+              }
+            });
+    return new Invalidator(table, host.events(), groups, Invalidator.Timing.DEFAULT);
+  }
+
+  private Runnable follow(BlockingHost.Listener listener) {
+    EventFeed.Following following =
+        host.events()
+            .follow(
+                Set.of(ChangeKind.OBJECT),
+                new EventFeed.Listener() {
+                  @Override
+                  public void accept(String group, List<Event> changes, ChangePosition next) {
+                    for (Event change : changes) {
+                      if (change instanceof KeyEvent event) {
+                        listener.changed(group, event.database(), event.key());
+                      }
+                    }
+                  }
+
+                  @Override
+                  public void lost(String group) {
+                    listener.missed();
+                  }
+                });
+    var unused = following.begun().thenRun(listener::missed);
+    return following::close;
+  }
+}

@@ -1,0 +1,2 @@
+/** Assembles the Redis service, for a node's clients and for its warm-up. */
+package io.raftwood.server.redis.assembly;
