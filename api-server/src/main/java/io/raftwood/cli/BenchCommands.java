@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import io.raftwood.bench.compare.ColdCommand;
 import io.raftwood.bench.compare.CompareCommand;
+import io.raftwood.bench.compare.SettleCommand;
 import io.raftwood.bench.load.LoadCommand;
 import io.raftwood.bench.scale.ScaleCommand;
 import io.raftwood.bench.servers.TlsServers;
@@ -23,6 +24,7 @@ record BenchCommands(CliContext context) {
     return new CommandLine(new LoadCommand(Encryption::contextOf))
         .addSubcommand(new CompareCommand(tls))
         .addSubcommand(new ColdCommand())
+        .addSubcommand(new SettleCommand())
         .addSubcommand(new ScaleCommand())
         .addSubcommand(new WatchCommand());
   }

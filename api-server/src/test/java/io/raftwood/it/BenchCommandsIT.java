@@ -17,19 +17,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class BenchCommandsIT {
   private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final String RATE = "--rate=100";
 
   @TempDir Path directory;
 
   @Test
   void eachSecondAfterAStartHasARow() throws Exception {
-    assertThat(run("--cold", "--without-etcd", "--duration=2s"))
+    assertThat(run("--cold", RATE, "--without-etcd", "--duration=2s"))
         .containsPattern("raftwood +1 +\\d+ +\\d+ +\\d+  ready after \\d+ s")
         .containsPattern("raftwood +all +[1-9]");
   }
 
   @Test
   void eachNodeIsRestartedInItsTurn() throws Exception {
-    assertThat(run("cold", "--restart", "--duration=1s", "-o", "json"))
+    assertThat(run("cold", RATE, "--restart", "--duration=1s", "-o", "json"))
         .containsSubsequence("seconds_us", "n1 stops", "n1 is ready", "n2 stops", "n3 is ready");
   }
 
@@ -38,6 +39,7 @@ class BenchCommandsIT {
     String table =
         run(
             "compare",
+            RATE,
             "--also-leader",
             "--tls",
             "--workloads=get-linearizable",
@@ -51,10 +53,16 @@ class BenchCommandsIT {
     }
   }
 
+  @Test
+  void theCostOfAJobIsFollowedFromTheStart() throws Exception {
+    assertThat(run("settle", "--workload=jobs-list", "--duration=5s"))
+        .containsPattern("jobs-list: .* the final [1-9]\\d* us");
+  }
+
   private String run(String... options) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("bench"));
     arguments.addAll(List.of(options));
-    arguments.addAll(List.of("--rate=100", "--directory=" + directory));
+    arguments.add("--directory=" + directory);
     Map<String, String> quickNodes =
         Map.of(
             PackagedProgram.WARM_UP, "0s", "RAFTWOOD_SERVER_FLAGS", PackagedProgram.QUICK_COMPILER);

@@ -59,7 +59,9 @@ public final class CompareCommand implements Callable<Integer> {
         "range-plain: the consistency of get-plain; put-range: nine puts per range-plain;",
         "put-16, get-16: each operation is a pipeline of 16 Redis commands;",
         "mget, hset, hgetall, zadd, zrange, set-get, zset-queue, list-queue, script:"
-            + " what applications send to Redis"
+            + " what applications send to Redis;",
+        "jobs-list, jobs-backlog, jobs-move, jobs-stream, jobs-script: each operation is a job"
+            + " from a producer to a worker"
       })
   private List<ComparedWorkload> workloads;
 
@@ -170,6 +172,9 @@ public final class CompareCommand implements Callable<Integer> {
       }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
       notes.addAll(absent);
+      if (hasJobs()) {
+        notes.add("jobs-*: no WAIT, as in job libraries, so Redis and Valkey wait for no replica");
+      }
       progress.accept("measuring the disk");
       Floors floors = Floors.measure(directory, valueBytes);
       notes.add(
@@ -214,7 +219,15 @@ public final class CompareCommand implements Callable<Integer> {
     return software.isEmpty() && !raftwood.isBesideItself() ? List.of(Software.values()) : software;
   }
 
+  private boolean hasJobs() {
+    return workloads.stream().anyMatch(workload -> workload.jobLoad().isPresent());
+  }
+
   private void checkOptions() {
+    if (hasJobs() && rate != 0) {
+      throw new ParameterException(
+          spec.commandLine(), "jobs run in a closed loop: leave out --rate");
+    }
     if (duration.compareTo(LoadPlan.Timing.DURATION_MIN) < 0) {
       throw new ParameterException(spec.commandLine(), "--duration: at least 10ms");
     }

@@ -1,5 +1,7 @@
 package io.raftwood.bench.compare;
 
+import io.raftwood.bench.load.JobLoad;
+import io.raftwood.bench.load.JobRun;
 import io.raftwood.bench.load.KeyDistribution;
 import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadReport;
@@ -67,7 +69,13 @@ final class CompareRun {
       boolean toLeader) {}
 
   /** One workload on one peer with one number of connections. */
-  record Cell(ComparedWorkload workload, String peer, int connections) {}
+  record Cell(ComparedWorkload workload, String peer, int connections) {
+    /** A job queue has its own number of connections. */
+    static Cell of(ComparedWorkload workload, Peer peer, int connections) {
+      return new Cell(
+          workload, peer.name(), workload.jobLoad().map(JobLoad::connections).orElse(connections));
+    }
+  }
 
   CompareRun(Settings settings, Consumer<String> progress) {
     this.settings = settings;
@@ -115,7 +123,7 @@ final class CompareRun {
     for (ComparedWorkload workload : workloads) {
       seed++;
       for (Peer peer : peers.stream().filter(one -> one.offers(workload)).toList()) {
-        Cell cell = new Cell(workload, peer.name(), connections);
+        Cell cell = Cell.of(workload, peer, connections);
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
         String what = workload.token() + " of " + peer.name() + ", round " + round + ": ";
@@ -127,9 +135,33 @@ final class CompareRun {
         }
         LoadPlan plan =
             plan(peer, cell, seed, settings.duration().dividedBy(4), settings.duration());
-        rounds.add(new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run());
+        rounds.add(load(peer, cell, plan, what));
       }
     }
+  }
+
+  /** Runs the rounds of one peer without a pause or a warm-up, and measures all of their time. */
+  List<LoadReport> backToBack(ComparedWorkload workload, Peer peer)
+      throws IOException, InterruptedException {
+    Cell cell = Cell.of(workload, peer, settings.connections().get(0));
+    // A preload would be a warm-up.
+    loaded.add(peer.endpoints());
+    List<LoadReport> rounds = new ArrayList<>();
+    for (int round = 1; round <= settings.rounds(); round++) {
+      LoadPlan plan = plan(peer, cell, round, Duration.ZERO, settings.duration());
+      rounds.add(load(peer, cell, plan, "round " + round + " of " + settings.rounds() + ": "));
+    }
+    return rounds;
+  }
+
+  private LoadReport load(Peer peer, Cell cell, LoadPlan plan, String what)
+      throws IOException, InterruptedException {
+    Optional<JobLoad> queue = cell.workload().jobLoad();
+    if (queue.isEmpty()) {
+      return new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run();
+    }
+    progress.accept(what + "running jobs");
+    return new JobRun(queue.get(), plan, peer.processes()).run();
   }
 
   /**
@@ -142,7 +174,7 @@ final class CompareRun {
     for (long part = 1; part <= parts; part++) {
       String where = what + "part " + part + " of " + parts + " before it: ";
       LoadPlan plan = plan(peer, cell, -part, length, LoadPlan.Timing.DURATION_MIN);
-      new LoadRun(plan, peer.processes(), line -> progress.accept(where + line)).run();
+      load(peer, cell, plan, where);
     }
   }
 
@@ -184,6 +216,7 @@ final class CompareRun {
                 what.redisLoad()),
             KeyDistribution.uniform,
             what.redisLoad().isEmpty()
+                && what.jobLoad().isEmpty()
                 && peer.offers(ComparedWorkload.PUT)
                 && loaded.add(peer.endpoints()),
             peer.dialect());

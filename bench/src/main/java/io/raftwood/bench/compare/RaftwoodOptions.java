@@ -20,7 +20,7 @@ final class RaftwoodOptions {
   @Option(
       names = "--other-build",
       paramLabel = "LAUNCHER",
-      description = "also measure the 'raftwood' of another checkout or installation, over HTTP")
+      description = "also measure the 'raftwood' of another checkout or installation")
   private Optional<Path> otherBuild = Optional.empty();
 
   @Option(
@@ -65,14 +65,13 @@ final class RaftwoodOptions {
   /** Adds each to {@code peers} as soon as it runs, so that it is ended if a later one fails. */
   void start(Path directory, TlsServers tlsServers, List<Peer> peers)
       throws IOException, InterruptedException {
-    Peer own =
-        byRedis ? RaftwoodPeer.startForRedis(directory) : RaftwoodPeer.start(directory, 3, 1);
+    Peer own = RaftwoodPeer.startThisBuild(directory, byRedis);
     peers.add(own);
     if (alsoLeader) {
       peers.add(new LeaderPeer(own));
     }
     if (otherBuild.isPresent()) {
-      peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory));
+      peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory, byRedis));
     }
     if (tls) {
       peers.addAll(tlsServers.start(directory));

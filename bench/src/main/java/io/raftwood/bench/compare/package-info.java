@@ -1,5 +1,5 @@
 /**
- * {@code raftwood bench compare} and {@code bench cold}: the same load on Raftwood and on its
- * peers, in turn, on this machine.
+ * {@code raftwood bench compare}, {@code cold} and {@code settle}: the same load on Raftwood and on
+ * its peers, in turn, on this machine.
  */
 package io.raftwood.bench.compare;

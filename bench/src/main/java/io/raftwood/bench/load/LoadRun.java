@@ -195,7 +195,7 @@ public final class LoadRun {
     }
   }
 
-  private static Optional<List<LoadReport.ServerUse>> difference(
+  static Optional<List<LoadReport.ServerUse>> difference(
       Optional<List<ProcessUsage>> before, Optional<List<ProcessUsage>> after) {
     if (before.isEmpty() || after.isEmpty()) {
       return Optional.empty();

@@ -1,8 +1,10 @@
 package io.raftwood.bench.servers;
 
+import io.raftwood.bench.load.JobLoad;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.LoadOperation;
 import io.raftwood.bench.wire.RedisLoad;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -55,24 +57,26 @@ public enum ComparedWorkload {
   LIST_QUEUE,
 
   /** See {@link RedisLoad#SCRIPT}. */
-  SCRIPT;
+  SCRIPT,
+
+  /** See {@link JobLoad#LIST}. */
+  JOBS_LIST,
+
+  /** See {@link JobLoad#BACKLOG}. */
+  JOBS_BACKLOG,
+
+  /** See {@link JobLoad#MOVE}. */
+  JOBS_MOVE,
+
+  /** See {@link JobLoad#STREAM}. */
+  JOBS_STREAM,
+
+  /** See {@link JobLoad#SCRIPT}. */
+  JOBS_SCRIPT;
 
   /** What clients of Redis can ask for. */
   static final Set<ComparedWorkload> OF_REDIS =
-      Set.of(
-          PUT,
-          GET_PLAIN,
-          PUT_16,
-          GET_16,
-          MGET,
-          HSET,
-          HGETALL,
-          ZADD,
-          ZRANGE,
-          SET_GET,
-          ZSET_QUEUE,
-          LIST_QUEUE,
-          SCRIPT);
+      Set.copyOf(EnumSet.complementOf(EnumSet.of(GET_LINEARIZABLE, RANGE, RANGE_PLAIN, PUT_RANGE)));
 
   /** What Raftwood can be asked for over HTTP, which has no pipelines. */
   static final Set<ComparedWorkload> OF_HTTP =
@@ -104,12 +108,24 @@ public enum ComparedWorkload {
     };
   }
 
+  /** Its queue, if an operation is a job that goes from a producer to a worker. */
+  public Optional<JobLoad> jobLoad() {
+    return switch (this) {
+      case JOBS_LIST -> Optional.of(JobLoad.LIST);
+      case JOBS_BACKLOG -> Optional.of(JobLoad.BACKLOG);
+      case JOBS_MOVE -> Optional.of(JobLoad.MOVE);
+      case JOBS_STREAM -> Optional.of(JobLoad.STREAM);
+      case JOBS_SCRIPT -> Optional.of(JobLoad.SCRIPT);
+      default -> Optional.empty();
+    };
+  }
+
   public LoadMix mix() {
     return switch (this) {
-      case PUT, PUT_16, HSET, ZADD, SET_GET, ZSET_QUEUE, LIST_QUEUE, SCRIPT -> LoadMix.records(100);
       case GET_LINEARIZABLE, GET_PLAIN, GET_16, MGET, HGETALL, ZRANGE -> LoadMix.records(0);
       case RANGE, RANGE_PLAIN -> LoadMix.only(LoadOperation.RANGE);
       case PUT_RANGE -> LoadMix.PUT_RANGE;
+      default -> LoadMix.records(100);
     };
   }
 

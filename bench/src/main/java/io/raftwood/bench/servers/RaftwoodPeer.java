@@ -40,19 +40,25 @@ public final class RaftwoodPeer implements Peer {
         .startNodes("--groups=" + groups, "--redis-port=0");
   }
 
-  /** Starts three nodes that are asked by their ports for Redis. */
-  public static Peer startForRedis(Path directory) throws IOException, InterruptedException {
-    RaftwoodPeer nodes = new RaftwoodPeer(RaftwoodRedisPeer.NAME, thisProgram(), directory, 3);
-    int port = nodes.firstPort(2);
-    return new RaftwoodRedisPeer(
-        nodes.startNodes("--redis-port=" + port), FreePorts.endpoints(port, 3));
+  /** Starts three nodes, which are asked over HTTP or else {@code byRedis}. */
+  public static Peer startThisBuild(Path directory, boolean byRedis)
+      throws IOException, InterruptedException {
+    return byRedis
+        ? new RaftwoodPeer("raftwood-redis", thisProgram(), directory, 3).startForRedis()
+        : start(directory, 3, 1);
   }
 
-  /** Starts three nodes by the launcher of another build, with options that every build knows. */
-  public static Peer startOtherBuild(Path launcher, Path directory)
+  /** The same by the launcher of another build; for HTTP, with options that every build knows. */
+  public static Peer startOtherBuild(Path launcher, Path directory, boolean byRedis)
       throws IOException, InterruptedException {
     List<String> program = List.of(launcher.toAbsolutePath().toString());
-    return new RaftwoodPeer("other-build", program, directory, 3).startNodes();
+    RaftwoodPeer nodes = new RaftwoodPeer("other-build", program, directory, 3);
+    return byRedis ? nodes.startForRedis() : nodes.startNodes();
+  }
+
+  private Peer startForRedis() throws IOException, InterruptedException {
+    int port = firstPort(2);
+    return new RaftwoodRedisPeer(startNodes("--redis-port=" + port), FreePorts.endpoints(port, 3));
   }
 
   /** The ports lie in a row: those for HTTP are block 0, for Raft 1, for Redis 2. */

@@ -14,11 +14,9 @@ import java.util.Optional;
  * @param endpoints their ports for Redis, in the order of the nodes
  */
 record RaftwoodRedisPeer(RaftwoodPeer nodes, List<InetSocketAddress> endpoints) implements Peer {
-  static final String NAME = "raftwood-redis";
-
   @Override
   public String name() {
-    return NAME;
+    return nodes.name();
   }
 
   @Override

@@ -157,6 +157,7 @@ class CompareCommandTest {
   @CsvSource({
     "--workloads=get-16, get-16 needs --redis",
     "--workloads=list-queue, list-queue needs --redis",
+    "--redis --workloads=jobs-move --rate=5, leave out --rate",
     "--duration=0s, --duration: at least 10ms",
     "--other-build=., . is not executable",
     "--also-leader --to-leader, the same twice",
