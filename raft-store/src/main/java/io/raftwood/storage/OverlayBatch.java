@@ -195,6 +195,11 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     }
   }
 
+  /** A range in which the base has no rows; may be empty. */
+  public KeyRange unused() {
+    return unused;
+  }
+
   /** Before a commit: a row that the base never had needs no tombstone. */
   public void dropNeedlessDeletions() {
     if (!unused.isEmpty()) {
@@ -234,6 +239,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   /** Moves the changes to {@code target}, and frees the indexes first. Nothing else may follow. */
   public void moveTo(StorageBatch target) {
+    if (!unused.isEmpty()) {
+      target.assumeUnused(unused);
+    }
     rows.clear();
     sorted = Optional.empty();
     for (int i = 0; i < changes.size(); i++) {

@@ -48,8 +48,8 @@ public interface StorageBatch extends StorageView {
   }
 
   /**
-   * Says that {@code range} had no rows when the batch began, so that none is looked for. Changes
-   * nothing but what reads and deletions there cost.
+   * Says that {@code range} has never had rows before this batch, so that none is looked for.
+   * Changes nothing but what reads and deletions there cost.
    */
   default void assumeUnused(KeyRange range) {}
 }

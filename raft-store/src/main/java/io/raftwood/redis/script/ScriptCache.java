@@ -6,6 +6,7 @@ import io.raftwood.memory.MemoryMeter;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The compiled forms of the scripts that ran last. A hit saves time and changes nothing else, so
@@ -20,16 +21,17 @@ public final class ScriptCache {
   private long bytes;
 
   /**
-   * The script {@code text}, whose SHA-1 is {@code sha}.
+   * The script whose SHA-1 is {@code sha}; {@code source} is asked for its text at a miss.
    *
    * @throws io.raftwood.redis.RedisSyntaxException when it is no valid script
    */
-  public Script compile(Bytes sha, Bytes text) {
+  public Script compile(Bytes sha, Supplier<Bytes> source) {
     Script script;
     synchronized (this) {
       script = scripts.get(sha);
     }
     if (script == null) {
+      Bytes text = source.get();
       MemoryMeter.use((long) Chunk.TOKEN_HEAP_BYTES * text.length());
       script = Script.compile(sha, text);
       if (weight(script) <= MAX_BYTES) {

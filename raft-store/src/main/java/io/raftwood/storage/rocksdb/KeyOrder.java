@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * A sorted index over rows that are stored by hash. Built lazily, so that only range reads pay for
@@ -62,11 +63,16 @@ final class KeyOrder {
 
   /** How many of the sorted rows stand before {@code key}. */
   private int before(Bytes key) {
+    return rank(sorted, index -> keys.compare(rows[index], key) < 0);
+  }
+
+  /** The first index below {@code count} that is not {@code before}, by bisection; else count. */
+  static int rank(int count, IntPredicate before) {
     int low = 0;
-    int high = sorted;
+    int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (keys.compare(rows[middle], key) < 0) {
+      if (before.test(middle)) {
         low = middle + 1;
       } else {
         high = middle;

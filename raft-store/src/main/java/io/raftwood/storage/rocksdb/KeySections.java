@@ -38,6 +38,10 @@ final class KeySections {
     return object(range.from()).filter(prefix -> KeyRange.prefix(prefix).encloses(range));
   }
 
+  static boolean isOfScripts(Bytes key) {
+    return isTag(key, 0, Keyspace.SCRIPT);
+  }
+
   private static int keyspaceAt(Bytes key) {
     return isTag(key, 0, Keyspace.DATABASE) ? DATABASE_BYTES : 0;
   }

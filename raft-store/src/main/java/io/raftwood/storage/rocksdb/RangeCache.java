@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  */
 final class RangeCache {
   /** The cache's heap budget. When it is exceeded, the cache is cleared. */
-  static final int BYTES_MAX = 8 << 20;
+  static final int BYTES_MAX = 6 << 20;
 
   /** Most that the rows of one range take. */
   static final int RANGE_BYTES_MAX = 128 << 10;

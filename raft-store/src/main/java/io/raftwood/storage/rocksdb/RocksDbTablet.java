@@ -40,6 +40,7 @@ final class RocksDbTablet implements Tablet {
   private final UseGate gate;
   private final CommittedRows rows;
   private final Scans scans;
+  private final ApplyView applying;
   private final BlobPolicy blobs;
   private final DeletedSpace garbage;
   private final Compactions compactions;
@@ -58,6 +59,7 @@ final class RocksDbTablet implements Tablet {
     compactions = new Compactions(db);
     garbage = new DeletedSpace(db, blobs, compactions, shared.compactionBytes());
     rows = new CommittedRows(db, shared, garbage);
+    applying = new ApplyView(this, shared.applying());
     shared.brake().watch(group, compactions);
     scans = new Scans(gate, db, shared.reading(), rows.gaps(), new ScanCompactions(this::compact));
   }
@@ -151,7 +153,7 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public StorageBatch newBatch() {
-    return using("begin a batch on", () -> OverlayBatch.withGaps(this));
+    return using("begin a batch on", () -> OverlayBatch.withGaps(applying));
   }
 
   @Override
@@ -163,7 +165,14 @@ final class RocksDbTablet implements Tablet {
         "write to",
         () -> {
           overlay.dropNeedlessDeletions();
-          rows.commit(overlay);
+          try {
+            rows.commit(overlay);
+          } catch (RocksDBException | RuntimeException e) {
+            // The changes may be visible or not.
+            applying.forget();
+            throw e;
+          }
+          applying.committed(overlay);
           return true;
         });
   }

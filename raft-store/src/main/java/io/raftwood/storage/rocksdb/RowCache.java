@@ -22,7 +22,7 @@ final class RowCache {
   private static final int RINGS = 64;
 
   /** The cache's heap budget on each node. */
-  static final int BYTES_MAX = 48 << 20;
+  static final int BYTES_MAX = 46 << 20;
 
   private final RowRing[] rings =
       Stream.generate(() -> new RowRing(BYTES_MAX / RINGS)).limit(RINGS).toArray(RowRing[]::new);

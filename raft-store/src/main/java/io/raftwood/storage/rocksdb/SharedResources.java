@@ -108,6 +108,7 @@ final class SharedResources implements AutoCloseable {
   private final RocksDbSettings settings;
   private final RowCache rows = new RowCache();
   private final RangeCache ranges = new RangeCache(rows);
+  private final ApplyView.Caches applying = new ApplyView.Caches(rows::owner);
   private final RowMemory unwritten = new RowMemory();
   private final CompactionBrake brake;
 
@@ -292,6 +293,10 @@ final class SharedResources implements AutoCloseable {
 
   RowCache rows() {
     return rows;
+  }
+
+  ApplyView.Caches applying() {
+    return applying;
   }
 
   RangeCache ranges() {

@@ -8,6 +8,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -49,6 +50,8 @@ final class UnwrittenRows implements ChangedRows {
   /** The bits beside a key's abbreviation, which suffice for its row's offset. */
   private static final int AT_BITS = Long.SIZE - KeyPrefixes.BITS;
 
+  private static final int OBJECT_BITS = 1 << 14;
+
   private static final int NOWHERE = -1;
 
   /** Release/acquire access: a thread that sees a row in its place also sees its piece. */
@@ -79,6 +82,9 @@ final class UnwrittenRows implements ChangedRows {
 
   /** The {@link KeySections#section} of each key. */
   private final NavigableSet<Bytes> sections = new TreeSet<>();
+
+  /** A filter of the objects that have elements here. */
+  private final BitSet objects = new BitSet();
 
   /** Where each row lay at first, in the order in which they came; its key still lies there. */
   private int[] begun = new int[PLACES_FIRST];
@@ -150,6 +156,7 @@ final class UnwrittenRows implements ChangedRows {
     if (isNew) {
       rows++;
       sections.add(KeySections.section(key));
+      KeySections.object(key).ifPresent(object -> objects.set(bitOf(object)));
     } else {
       repetitions++;
     }
@@ -307,8 +314,16 @@ final class UnwrittenRows implements ChangedRows {
 
   /** Whether a key in {@code range} may be here. */
   boolean mayHave(KeyRange range) {
+    Optional<Bytes> object = KeySections.object(range);
+    if (object.isPresent()) {
+      return objects.get(bitOf(object.get()));
+    }
     Bytes first = sections.ceiling(KeySections.section(range.from()));
     return first != null && (range.to().isEmpty() || first.compareTo(range.to().get()) < 0);
+  }
+
+  private static int bitOf(Bytes object) {
+    return object.hashCode() & OBJECT_BITS - 1;
   }
 
   /** Whether it is time to write them: waiting for more would save little, or take too much. */

@@ -29,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code EVAL} and its variants, and the subcommands of {@code SCRIPT} that concern the rows. */
 public final class ScriptingCommands {
@@ -181,15 +182,15 @@ public final class ScriptingCommands {
   private static Script stored(CommandContext context, Bytes name) {
     Optional<Bytes> sha = sha(name);
     // SCRIPT FLUSH, an eviction or a rollback may have removed a script that has run before.
-    Bytes text =
+    StoredScripts.Row row =
         sha.flatMap(known -> find(context, known))
             .orElseThrow(() -> new RefusedException(RedisErrors.NO_SCRIPT));
-    return compile(context, sha.get(), text);
+    return compile(context, sha.get(), row.textLength(), row::text);
   }
 
   private static Script compile(CommandContext context, Bytes text, boolean keep) {
     requireShort(text);
-    Script script = compile(context, Script.sha1(text), text);
+    Script script = compile(context, Script.sha1(text), text.length(), () -> text);
     if (keep && find(context, script.sha()).isEmpty()) {
       new StoredScripts(context.stored(0).context()).add(script.sha(), text);
     }
@@ -199,22 +200,23 @@ public final class ScriptingCommands {
   /**
    * Compiling is charged whether or not this node's cache has the result, once in a transaction.
    */
-  private static Script compile(CommandContext context, Bytes sha, Bytes text) {
+  private static Script compile(
+      CommandContext context, Bytes sha, int length, Supplier<Bytes> text) {
     TransactionMemory memory = context.account().memory();
     Optional<Script> shared = memory.shared(sha, Script.class);
-    long compiled = shared.isPresent() ? 0 : text.length();
+    long compiled = shared.isPresent() ? 0 : length;
     context.account().steps(WORK_PER_RUN + compiled * WORK_PER_SOURCE_BYTE);
     if (shared.isPresent()) {
       return shared.get();
     }
     Script script = COMPILED.compile(sha, text);
-    if (LevelLimits.of(context.level()).chargesOnce() && memory.share(sha, script, text.length())) {
+    if (LevelLimits.of(context.level()).chargesOnce() && memory.share(sha, script, length)) {
       MemoryMeter.keep(script.chunk().heapBytes());
     }
     return script;
   }
 
-  private static Optional<Bytes> find(CommandContext context, Bytes sha) {
+  private static Optional<StoredScripts.Row> find(CommandContext context, Bytes sha) {
     return StoredScripts.find(context.found(0).context().view(), sha);
   }
 

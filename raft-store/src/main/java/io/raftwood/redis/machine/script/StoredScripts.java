@@ -43,8 +43,19 @@ final class StoredScripts {
     }
   }
 
-  static Optional<Bytes> find(StorageView view, Bytes sha) {
-    return view.get(TEXTS.concat(sha)).map(row -> row.slice(1));
+  /** A script's text behind its format byte. A run needs only its length, as a rule. */
+  record Row(Bytes bytes) {
+    int textLength() {
+      return bytes.length() - 1;
+    }
+
+    Bytes text() {
+      return bytes.slice(1);
+    }
+  }
+
+  static Optional<Row> find(StorageView view, Bytes sha) {
+    return view.get(TEXTS.concat(sha)).map(Row::new);
   }
 
   /** Adds a script that is not there. */

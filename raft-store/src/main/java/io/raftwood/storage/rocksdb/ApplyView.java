@@ -1,0 +1,171 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * A tablet as its batches read it. A scan of the tablet itself writes out the buffered rows, opens
+ * an iterator and passes tombstones, and the scripts of a job queue scan several times for each
+ * job. So this view keeps a {@link Window} of each object that was lately created or scanned, and
+ * applies every commit to it. It also keeps the texts of scripts, which are too large for the
+ * {@link RowCache}.
+ *
+ * <p>For the one thread that fills and commits batches.
+ */
+final class ApplyView implements StorageView {
+  /** After so many changed rows without a scan, windows are not worth their upkeep. */
+  static final int IDLE_CHANGES_MAX = 1 << 15;
+
+  private final StorageView tablet;
+  private final Caches caches;
+  private long owner;
+  private long commits;
+
+  /** There are windows only while this is positive. */
+  private int changesLeft;
+
+  /**
+   * What the views of a node share.
+   *
+   * @param windows by the prefix of their object
+   * @param scripts rows by their key
+   * @param owners gives a new number each time
+   */
+  record Caches(ApplyCache<Window> windows, ApplyCache<Bytes> scripts, LongSupplier owners) {
+    Caches(LongSupplier owners) {
+      this(new ApplyCache<>(3 << 20), new ApplyCache<>(1 << 20), owners);
+    }
+  }
+
+  ApplyView(StorageView tablet, Caches caches) {
+    this.tablet = tablet;
+    this.caches = caches;
+    forget();
+  }
+
+  /** Abandons all that is cached; the entries of others will evict it. */
+  void forget() {
+    owner = caches.owners().getAsLong();
+    changesLeft = 0;
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    if (KeySections.isOfScripts(key)) {
+      return scriptRow(key);
+    }
+    Window window = windowWith(key);
+    return window == null ? tablet.get(key) : window.get(key);
+  }
+
+  private Optional<Bytes> scriptRow(Bytes key) {
+    Bytes kept = caches.scripts().get(owner, key);
+    if (kept != null) {
+      return Optional.of(kept);
+    }
+    Optional<Bytes> found = tablet.get(key);
+    found
+        .filter(row -> row.length() <= StoredValues.SMALL_BYTES)
+        .ifPresent(row -> caches.scripts().put(owner, key, row, row.length()));
+    return found;
+  }
+
+  /** The window whose range has {@code key}, or null. */
+  private Window windowWith(Bytes key) {
+    Optional<Bytes> object = changesLeft > 0 ? KeySections.object(key) : Optional.empty();
+    Window window = object.isPresent() ? caches.windows().get(owner, object.get()) : null;
+    return window != null && window.range().contains(key) ? window : null;
+  }
+
+  @Override
+  public void prefetch(List<Bytes> keys) {
+    tablet.prefetch(keys);
+  }
+
+  @Override
+  public StorageCursor scan(KeyRange range) {
+    return cursor(range, false);
+  }
+
+  @Override
+  public StorageCursor scanBackward(KeyRange range) {
+    return cursor(range, true);
+  }
+
+  private StorageCursor cursor(KeyRange range, boolean backward) {
+    Optional<Bytes> object = KeySections.object(range);
+    if (object.isEmpty() || range.isEmpty()) {
+      return backward ? tablet.scanBackward(range) : tablet.scan(range);
+    }
+    changesLeft = IDLE_CHANGES_MAX;
+    long opened = commits;
+    return new WindowCursor(
+        tablet,
+        range,
+        backward,
+        caches.windows().get(owner, object.get()),
+        window -> {
+          if (commits == opened) {
+            keep(object.get(), window);
+          }
+        });
+  }
+
+  private void keep(Bytes object, Window window) {
+    caches.windows().put(owner, object, window, window.bytes());
+  }
+
+  /** Follows a commit that the tablet has taken. */
+  void committed(OverlayBatch batch) {
+    commits++;
+    if (changesLeft > batch.changes()) {
+      changesLeft -= batch.changes();
+      // First, since a window that began after its object's first row would lack that.
+      beginWindows(batch);
+    } else if (changesLeft > 0) {
+      forget();
+    }
+    batch.forEach(this::change);
+  }
+
+  /** An object that the batch has created is known whole, without a scan. */
+  private void beginWindows(OverlayBatch batch) {
+    KeyRange unused = batch.unused();
+    if (unused.isEmpty()) {
+      return;
+    }
+    batch.forEach(
+        (key, value) -> {
+          if (unused.contains(key) && windowWith(key) == null) {
+            KeySections.object(key)
+                .map(KeyRange::prefix)
+                .filter(unused::encloses)
+                .ifPresent(rows -> keep(rows.from(), new Window(rows)));
+          }
+        });
+  }
+
+  private void change(Bytes key, Optional<Bytes> value) {
+    if (KeySections.isOfScripts(key)) {
+      caches.scripts().remove(owner, key);
+    }
+    Window window = windowWith(key);
+    if (window == null) {
+      return;
+    }
+    Bytes object = KeySections.object(key).orElseThrow();
+    int before = window.bytes();
+    boolean fits = window.change(key, value);
+    if (!fits || window.size() == 0 && window.range().from().equals(object)) {
+      caches.windows().remove(owner, object);
+    } else if (window.bytes() != before) {
+      keep(object, window);
+    }
+  }
+}
