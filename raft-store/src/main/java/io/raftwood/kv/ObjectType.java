@@ -19,6 +19,8 @@ public enum ObjectType {
   /** Entries by ID, and further rows for their consumers. It may be empty. */
   STREAM(5, "stream");
 
+  private static final ObjectType[] ALL = values();
+
   private final int number;
   private final String word;
 
@@ -49,7 +51,12 @@ public enum ObjectType {
 
   /** The type of {@code number}, if there is one. */
   public static Optional<ObjectType> of(int number) {
-    return Arrays.stream(values()).filter(type -> type.number == number).findFirst();
+    for (ObjectType type : ALL) {
+      if (type.number == number) {
+        return Optional.of(type);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The type that clients of Redis call {@code word}, if there is one. */

@@ -137,7 +137,16 @@ public record Transaction(
    * result is not remembered: a read-only client could fill the disks with it.
    */
   public boolean writes() {
-    return steps().anyMatch(Step::writes);
+    return writes(then) || writes(otherwise);
+  }
+
+  private static boolean writes(List<Step> branch) {
+    for (Step step : branch) {
+      if (step.writes()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Stream<Step> steps() {

@@ -59,8 +59,11 @@ public final class RedisReplyCodec {
   }
 
   private static int length(List<RedisReply> replies) {
-    return ByteWriter.varintLength(replies.size())
-        + replies.stream().mapToInt(RedisReplyCodec::length).sum();
+    int bytes = ByteWriter.varintLength(replies.size());
+    for (RedisReply reply : replies) {
+      bytes += length(reply);
+    }
+    return bytes;
   }
 
   /**

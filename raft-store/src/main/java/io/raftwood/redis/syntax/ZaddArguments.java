@@ -45,7 +45,8 @@ final class ZaddArguments {
     if (options.contains("nx") && options.contains("xx")) {
       throw RedisSyntaxException.of("XX and NX options at the same time are not compatible");
     }
-    if (options.stream().filter(Set.of("nx", "gt", "lt")::contains).count() > 1) {
+    if (options.size() > 1
+        && options.stream().filter(Set.of("nx", "gt", "lt")::contains).count() > 1) {
       throw RedisSyntaxException.of(
           "GT, LT, and/or NX options at the same time are not compatible");
     }

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
 
@@ -39,6 +40,11 @@ final class RowRing {
   /** Capacities are multiples of this, so that a remainder can still hold its own length. */
   private static final int CAPACITY_STEP = OWNER_AT;
 
+  /** The bits of a place that hold an offset, which limits a ring to 1 MiB. */
+  private static final int OFFSET_BITS = 20;
+
+  private static final int OFFSET_MASK = (1 << OFFSET_BITS) - 1;
+
   private static final int NOWHERE = -1;
 
   /** Largest row that is kept, key and value: a few large ones must not drive out thousands. */
@@ -46,7 +52,7 @@ final class RowRing {
 
   private final StampedLock lock = new StampedLock();
 
-  /** Where the row of each place begins, counted from 1; 0 without one. */
+  /** Where the row of each place begins, counted from 1, below its {@link #tag}; 0 without one. */
   private final int[] places = new int[PLACES];
 
   /** Of equal length, each made when those before it are full. */
@@ -60,6 +66,7 @@ final class RowRing {
 
   /** Keeps up to about {@code bytesMax} bytes. */
   RowRing(int bytesMax) {
+    Objects.checkIndex(bytesMax - 1, 1 << OFFSET_BITS);
     pieces = new byte[bytesMax >> PIECE_BITS][];
   }
 
@@ -138,7 +145,7 @@ final class RowRing {
       at = makeSpace(place, needed);
     }
     write(at, owner, key, value);
-    START.setRelease(places, place, at + 1);
+    START.setRelease(places, place, tag(key) | at + 1);
   }
 
   /** The place where the row is; else a free one; else the first, evicting its row. */
@@ -158,13 +165,21 @@ final class RowRing {
 
   /** Where the row in {@code place} begins, or {@link #NOWHERE}. */
   int start(int place) {
-    return (int) START.getAcquire(places, place) - 1;
+    return ((int) START.getAcquire(places, place) & OFFSET_MASK) - 1;
+  }
+
+  /** Bits of the hash, which reject most other rows without a cache miss for their keys. */
+  private static int tag(Bytes key) {
+    return key.hashCode() << Short.SIZE & ~OFFSET_MASK;
   }
 
   /** Where the row begins if it is the one in {@code place}; else {@link #NOWHERE}. */
   private int find(int place, long owner, Bytes key) {
-    int at = start(place);
-    return at != NOWHERE && matches(at, owner, key) ? at : NOWHERE;
+    int entry = (int) START.getAcquire(places, place);
+    int at = (entry & OFFSET_MASK) - 1;
+    return (entry & ~OFFSET_MASK) == tag(key) && at != NOWHERE && matches(at, owner, key)
+        ? at
+        : NOWHERE;
   }
 
   private void write(int at, long owner, Bytes key, Optional<Bytes> value) {
@@ -220,7 +235,7 @@ final class RowRing {
   /** Evicts the row at {@code at}, if it is still current; returns the block's capacity. */
   private int leave(int at) {
     int place = (int) INT.get(piece(at), offset(at) + PLACE_AT);
-    if (places[place] == at + 1) {
+    if (start(place) == at) {
       places[place] = 0;
     }
     return capacity(at);

@@ -94,9 +94,9 @@ public final class ScriptingCommands {
     }
     requireShort(arguments.get(1));
     int count = keyCount(arguments.get(2), arguments.size() - FIRST_KEY);
-    return arguments.subList(FIRST_KEY, FIRST_KEY + count).stream()
-        .filter(key -> !key.isEmpty())
-        .toList();
+    List<Bytes> keys = new ArrayList<>(arguments.subList(FIRST_KEY, FIRST_KEY + count));
+    keys.removeIf(Bytes::isEmpty);
+    return keys;
   }
 
   private static List<Bytes> checkLoad(List<Bytes> arguments) {
@@ -221,10 +221,11 @@ public final class ScriptingCommands {
   }
 
   private static Optional<Bytes> sha(Bytes name) {
-    String digits = name.length() == SHA_DIGITS ? Arguments.lower(name) : "-";
-    return digits.chars().allMatch(HexFormat::isHexDigit)
-        ? Optional.of(Bytes.fromHex(digits))
-        : Optional.empty();
+    boolean valid = name.length() == SHA_DIGITS;
+    for (int i = 0; valid && i < SHA_DIGITS; i++) {
+      valid = HexFormat.isHexDigit(name.at(i));
+    }
+    return valid ? Optional.of(Bytes.fromHex(name.toUtf8())) : Optional.empty();
   }
 
   private static RedisReply load(CommandContext context, Arguments arguments) {
