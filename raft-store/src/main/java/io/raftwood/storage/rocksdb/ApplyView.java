@@ -7,6 +7,7 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,10 +23,14 @@ final class ApplyView implements StorageView {
   /** After so many changed rows without a scan, windows are not worth their upkeep. */
   static final int IDLE_CHANGES_MAX = 1 << 15;
 
+  /** No command is charged for a read-ahead, which may end at a large value. */
+  private static final int READ_AHEADS_PER_COMMIT = 8;
+
   private final StorageView tablet;
   private final Caches caches;
   private long owner;
   private long commits;
+  private long readAheads;
 
   /** There are windows only while this is positive. */
   private int changesLeft;
@@ -105,16 +110,18 @@ final class ApplyView implements StorageView {
     }
     changesLeft = IDLE_CHANGES_MAX;
     long opened = commits;
+    Consumer<Window> found =
+        window -> {
+          if (commits == opened) {
+            keep(object.get(), window);
+          }
+        };
     return new WindowCursor(
         tablet,
         range,
         backward,
         caches.windows().get(owner, object.get()),
-        window -> {
-          if (commits == opened) {
-            keep(object.get(), window);
-          }
-        });
+        new WindowCursor.Keeper(found, () -> readAheads++ < READ_AHEADS_PER_COMMIT));
   }
 
   private void keep(Bytes object, Window window) {
@@ -124,6 +131,7 @@ final class ApplyView implements StorageView {
   /** Follows a commit that the tablet has taken. */
   void committed(OverlayBatch batch) {
     commits++;
+    readAheads = 0;
     if (changesLeft > batch.changes()) {
       changesLeft -= batch.changes();
       // First, since a window that began after its object's first row would lack that.

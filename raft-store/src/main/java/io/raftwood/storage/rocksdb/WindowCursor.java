@@ -5,6 +5,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -13,12 +14,12 @@ import java.util.function.Consumer;
  */
 final class WindowCursor implements StorageCursor {
   /** A scan that runs out of a window is probably at the head of a queue, and more will follow. */
-  private static final int READ_AHEAD = 128;
+  private static final int READ_AHEAD = 64;
 
   private final StorageView store;
   private final KeyRange range;
   private final boolean backward;
-  private final Consumer<Window> keeper;
+  private final Keeper keeper;
 
   /** Null unless the scan begins in it. */
   private final Window window;
@@ -39,13 +40,19 @@ final class WindowCursor implements StorageCursor {
   private Bytes value = Bytes.EMPTY;
 
   /**
+   * The owner of the windows.
+   *
+   * @param windows is given the new window
+   * @param allowsReadAhead is asked before each read-ahead
+   */
+  record Keeper(Consumer<Window> windows, BooleanSupplier allowsReadAhead) {}
+
+  /**
    * A cursor over {@code range}, which has an end and is not empty.
    *
    * @param known any window of {@code store}, or null
-   * @param keeper is given the new window
    */
-  WindowCursor(
-      StorageView store, KeyRange range, boolean backward, Window known, Consumer<Window> keeper) {
+  WindowCursor(StorageView store, KeyRange range, boolean backward, Window known, Keeper keeper) {
     this.store = store;
     this.range = range;
     this.backward = backward;
@@ -100,7 +107,7 @@ final class WindowCursor implements StorageCursor {
     recorded = null;
     if (!stored.next()) {
       if (growing != null) {
-        keeper.accept(growing);
+        keeper.windows().accept(growing);
       }
       return false;
     }
@@ -117,7 +124,7 @@ final class WindowCursor implements StorageCursor {
     if (recorded.size() > 0) {
       Bytes last = recorded.key(backward ? 0 : recorded.size() - 1);
       recorded.narrow(UnwrittenStart.upTo(range, backward, last));
-      keeper.accept(recorded);
+      keeper.windows().accept(recorded);
     }
     recorded = null;
   }
@@ -135,7 +142,8 @@ final class WindowCursor implements StorageCursor {
   @Override
   public void close() {
     try (StorageCursor closing = stored) {
-      for (int left = window == null ? 0 : READ_AHEAD; left > 0 && recorded != null; left--) {
+      boolean ahead = window != null && recorded != null && keeper.allowsReadAhead().getAsBoolean();
+      for (int left = ahead ? READ_AHEAD : 0; left > 0 && recorded != null; left--) {
         nextStored();
       }
       if (recorded != null) {

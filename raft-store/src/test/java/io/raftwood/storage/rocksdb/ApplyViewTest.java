@@ -158,6 +158,21 @@ class ApplyViewTest {
   }
 
   @Test
+  void oneBatchCannotReadAheadWithoutBound() {
+    create(1, 2000);
+    List<Boolean> readAhead = new ArrayList<>();
+    for (int first = 0; first < 2000; first += 100) {
+      KeyRange rest = KeyRange.of(key(1, first), key(1, 2000));
+      read(view, rest, false, 1);
+      read(view, rest, false, 2);
+      reads = 0;
+      view.get(key(1, first + 2));
+      readAhead.add(reads == 0);
+    }
+    assertThat(readAhead).startsWith(true).endsWith(false);
+  }
+
+  @Test
   void noWindowOutlivesATimeWithoutScans() {
     assertThat(read(view, rows(1), false, 1)).isEmpty();
     create(2, ApplyView.IDLE_CHANGES_MAX);
