@@ -10,6 +10,7 @@ import com.alipay.remoting.exception.RemotingException;
 import com.alipay.remoting.exception.SerializationException;
 import com.alipay.remoting.rpc.RpcClientRemoting;
 import com.alipay.remoting.rpc.RpcCommandFactory;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoop;
@@ -57,15 +58,24 @@ final class LoopRemoting extends RpcClientRemoting {
     return super.invokeSync(url, request, context, millis);
   }
 
-  /** Does not wait for a handshake: JRaft has locked a replicator, or a whole replica. */
+  /**
+   * Does not wait for a handshake: JRaft has locked a replicator, or a whole replica. An append
+   * never connects: the network thread that would do so may be waiting for the sender's lock.
+   */
   @Override
   public void invokeWithCallback(
       Url url, Object request, InvokeContext context, InvokeCallback callback, int millis)
       throws RemotingException, InterruptedException {
-    if (client.secured() && !client.checkConnection(url.getOriginUrl(), true, true)) {
+    if (!client.secured() && !(request instanceof AppendEntriesRequest)) {
+      super.invokeWithCallback(url, request, context, callback, millis);
+      return;
+    }
+    boolean connected = client.checkConnection(url.getOriginUrl(), true, true);
+    Connection connection = connectionManager.get(url.getUniqueKey());
+    if (!connected || connection == null) {
       throw new RemotingException(peer(url) + ": not connected yet");
     }
-    super.invokeWithCallback(url, request, context, callback, millis);
+    invokeWithCallback(connection, request, context, callback, millis);
   }
 
   @Override
@@ -79,7 +89,8 @@ final class LoopRemoting extends RpcClientRemoting {
     RemotingCommand command = toRemotingCommand(request, connection, context, millis);
     preProcessInvokeContext(context, command, connection);
     EventLoop owner = connection.getChannel().eventLoop();
-    if (owner.inEventLoop()) {
+    // An append must not overtake those that other threads have queued.
+    if (owner.inEventLoop() && !(request instanceof AppendEntriesRequest)) {
       send(connection, command, callback, millis);
     } else {
       owner.execute(() -> send(connection, command, callback, millis));
