@@ -76,6 +76,6 @@ setting that it does not know. So the settings that are newer than 1.0.0 are var
 {{- define "raftwood.gracePeriod" -}}
 {{- $delay := get (include "raftwood.settings" . | fromJson).variables "node.drain-delay" | toString }}
 {{- range .Values.env }}{{ if eq .name "RAFTWOOD_NODE_DRAIN_DELAY" }}{{ $delay = .value | default "5m" }}{{ end }}{{ end }}
-{{- $unit := get (dict "ms" 1 "s" 1000) (lower $delay | regexFind "[a-z]+") | default 60000 }}
-{{- div (regexFind "[0-9]+" $delay | atoi | mul $unit) 1000 | add 45 }}
+{{- $unit := get (dict "ms" 1 "s" 1000 "h" 3600000 "d" 86400000) (lower $delay | regexFind "[a-z]+") | default 60000 }}
+{{- div (regexFind "[0-9.]+" $delay | float64 | mulf $unit | int) 1000 | add 45 }}
 {{- end }}
