@@ -116,6 +116,9 @@ public final class FirstUser {
           "clients must log in: created the user '{}'; its password is in {}",
           account.name(),
           account.file());
+    } else if (result instanceof ClusterResult.UserRefused refused
+        && refused.reason() == ClusterResult.UserRefusal.TOO_MANY) {
+      LOG.error("cannot create the user '{}': there are {} users", account.name(), Users.COUNT_MAX);
     } else if (failure != null && !failure.toString().equals(lastProblem)) {
       lastProblem = failure.toString();
       LOG.error(
