@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.command.ExitCode;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -120,7 +121,22 @@ class AdminGrowTest {
     assertThat(admin(cluster, "grow --cancel").out()).contains("0..512", "no splits or moves");
   }
 
+  /** A running node may be too busy for the survey. That refusal changes nothing. */
   private static CliRun admin(Cluster cluster, String words) {
+    boolean allRun = IntStream.range(0, cluster.size()).allMatch(cluster::responding);
+    AtomicReference<CliRun> run = new AtomicReference<>();
+    Await.until(
+        "all nodes respond to " + words,
+        Cluster.READY_LIMIT,
+        () -> {
+          run.set(adminOnce(cluster, words));
+          return !allRun || run.get().exitCode() == 0 || !run.get().err().contains("is not up");
+        },
+        cluster::logs);
+    return run.get();
+  }
+
+  private static CliRun adminOnce(Cluster cluster, String words) {
     String endpoints =
         IntStream.range(0, cluster.size())
             .filter(cluster::responding)

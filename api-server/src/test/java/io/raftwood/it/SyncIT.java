@@ -29,6 +29,7 @@ class SyncIT {
   @Test
   void writesNameTheNodeThatIsDownAndReadsGoOn() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(ClusterSpec.calm(), directory)) {
+      awaitNoBacklog(cluster);
       assertThat(put(cluster, 0, 0).header("Sync")).isEmpty();
       int down = (cluster.awaitLeader("data-0") + 1) % cluster.size();
       int asked = (down + 1) % cluster.size();
@@ -122,9 +123,32 @@ class SyncIT {
     }
   }
 
+  /**
+   * A node that was slow to start has lagged, and the others learn only later that it caught up.
+   */
+  private static void awaitNoBacklog(ProcessCluster cluster) {
+    for (int i = 0; i < cluster.size(); i++) {
+      int node = i;
+      Await.until(
+          cluster.node(node).name() + " knows of no backlog",
+          LIMIT,
+          () -> put(cluster, node, 0).header("Sync").isEmpty() && allDelivered(cluster, node),
+          cluster::logs);
+    }
+  }
+
+  private static boolean allDelivered(ProcessCluster cluster, int node) throws IOException {
+    JSONObject total = syncStatus(cluster, node).getJSONObject("total_status");
+    return total.getLongValue("synced_items") == total.getLongValue("processed_items");
+  }
+
+  private static JSONObject syncStatus(ProcessCluster cluster, int node) throws IOException {
+    return JSON.parseObject(ask(cluster, node, "GET", "/sync_status").text());
+  }
+
   private static long items(ProcessCluster cluster, int node, String address, String name)
       throws IOException {
-    JSONObject status = JSON.parseObject(ask(cluster, node, "GET", "/sync_status").text());
+    JSONObject status = syncStatus(cluster, node);
     return status.getJSONObject("status").getJSONObject(address).getLongValue(name);
   }
 
