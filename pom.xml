@@ -101,15 +101,17 @@
       junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </junit.parameters>
     <!-- The tags of the tests that run: docs/internals/developing.md. Profiles choose others. -->
-    <raftwood.unit-tests>!cluster &amp; !long &amp; !compute</raftwood.unit-tests>
-    <raftwood.cluster-tests>cluster &amp; !long</raftwood.cluster-tests>
+    <raftwood.unit-tests>!cluster &amp; !long &amp; !compute &amp; !release</raftwood.unit-tests>
+    <raftwood.cluster-tests>cluster &amp; !long &amp; !release</raftwood.cluster-tests>
     <raftwood.integration-tests>!release</raftwood.integration-tests>
     <!-- JVMs that run unit tests side by side. -->
     <raftwood.forks>2</raftwood.forks>
     <!-- A short test ends before the optimizing compiler has paid for the CPU that it takes from the other fork. -->
     <raftwood.quick.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</raftwood.quick.jvm.args>
     <raftwood.it.jvm.args></raftwood.it.jvm.args>
-    <raftwood.jvm.args>-Xmx1g -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</raftwood.jvm.args>
+    <!-- Flags that not every machine supports; .ci/run sets them. -->
+    <raftwood.machine.jvm.args></raftwood.machine.jvm.args>
+    <raftwood.jvm.args>-Xmx1g ${raftwood.machine.jvm.args} -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</raftwood.jvm.args>
   </properties>
 
   <repositories>
@@ -531,8 +533,8 @@
       <!-- "./mvnw verify -Plong": the *Test classes that are too slow for every build. -->
       <id>long</id>
       <properties>
-        <raftwood.unit-tests>long &amp; !cluster</raftwood.unit-tests>
-        <raftwood.cluster-tests>long &amp; cluster</raftwood.cluster-tests>
+        <raftwood.unit-tests>long &amp; !cluster &amp; !release</raftwood.unit-tests>
+        <raftwood.cluster-tests>long &amp; cluster &amp; !release</raftwood.cluster-tests>
         <!-- Some look for data races, which show in optimized code. -->
         <raftwood.quick.jvm.args></raftwood.quick.jvm.args>
       </properties>
@@ -541,7 +543,7 @@
       <!-- "./mvnw test -Pcompute": the tests that have no deadline, so that CI can give them the idle CPU. -->
       <id>compute</id>
       <properties>
-        <raftwood.unit-tests>compute</raftwood.unit-tests>
+        <raftwood.unit-tests>compute &amp; !release</raftwood.unit-tests>
         <raftwood.cluster-tests>none</raftwood.cluster-tests>
         <raftwood.quick.jvm.args>-XX:+UseSerialGC</raftwood.quick.jvm.args>
       </properties>

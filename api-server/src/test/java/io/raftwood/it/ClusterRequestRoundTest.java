@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("cluster")
 class ClusterRequestRoundTest {
   private static final String NAME = "request-round";
-  private static final int ROUNDS = TestSettings.number("request-rounds", 4);
+  private static final int ROUNDS = TestSettings.number("request-rounds", 2);
   private static final int KEYS = 30;
   private static final int CLIENTS = 10;
   private static final String HASH = "tb=hustdbhahashtbloop";

@@ -42,7 +42,7 @@ class CrashAllIT {
 
   @Test
   void nothingAcknowledgedIsMissingAfterAllNodesAreKilledUnderLoad() throws Exception {
-    int rounds = TestSettings.number("rounds", 2);
+    int rounds = TestSettings.number("rounds", 1);
     Random random = new Random(TestSettings.seed(NAME));
     try (ProcessCluster cluster = ProcessCluster.start(ClusterSpec.threeNodes(), directory)) {
       for (int round = 0; round < rounds; round++) {

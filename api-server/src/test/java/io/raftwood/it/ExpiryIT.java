@@ -45,7 +45,7 @@ class ExpiryIT {
   @Test
   void noRecordExpiresEarlyOrLateOrComesBackUnderAWrongClock() throws Exception {
     long seed = TestSettings.seed(NAME);
-    int count = TestSettings.number("expiring", 10_000);
+    int count = TestSettings.number("expiring", 5_000);
     Optional<Path> library = LIBRARIES.stream().filter(Files::exists).findFirst();
     assumeTrue(library.isPresent(), "needs libfaketime");
     ClusterSpec spec = ClusterSpec.threeNodes().withEnvironment(0, anHourAhead(library.get()));

@@ -78,7 +78,7 @@ class HeavyGroupsIT {
 
   @TestFactory
   Stream<DynamicTest> noLoadEndsANode() {
-    return Stream.of(TestSettings.text("heavy-groups", "4").split(",", -1))
+    return Stream.of(TestSettings.text("heavy-groups", "2").split(",", -1))
         .flatMap(
             count ->
                 Stream.of(

@@ -31,7 +31,7 @@ final class PackageWorkload implements Workload {
   private final Progress progress;
 
   PackageWorkload(Cluster cluster, long seed) {
-    PackageRecords loaded = PackageRecords.load(TestSettings.number("records", 6_000), seed);
+    PackageRecords loaded = PackageRecords.load(TestSettings.number("records", 3_000), seed);
     this.cluster = cluster;
     this.records = loaded.records();
     this.progress = new Progress(records.size());

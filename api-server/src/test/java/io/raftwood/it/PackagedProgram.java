@@ -34,6 +34,9 @@ final class PackagedProgram {
   /** Nodes warm up only if their environment has this variable. */
   static final String WARM_UP = "RAFTWOOD_NODE_WARM_UP";
 
+  private static final List<String> INHERITED_FLAGS =
+      List.of("--", "-Dcom.google.protobuf.", "-XX:+UseTransparentHugePages");
+
   private static final Optional<PackagedProgram> INSTANCE = find();
 
   private final Path lib;
@@ -109,10 +112,10 @@ final class PackagedProgram {
     return ServerProcess.start(command, log.getParent(), log, environment);
   }
 
-  /** What this JVM was told for the libraries' sake holds for the program too. */
+  /** What this JVM was told about libraries and huge pages holds for the program too. */
   private static List<String> inheritedFlags() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(flag -> flag.startsWith("--") || flag.startsWith("-Dcom.google.protobuf."))
+        .filter(flag -> INHERITED_FLAGS.stream().anyMatch(flag::startsWith))
         .toList();
   }
 
@@ -194,13 +197,11 @@ final class PackagedProgram {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(inheritedFlags());
-      command.addAll(List.of("-cp", jars(), MAIN_CLASS, "class-data"));
+      command.addAll(List.of(QUICK_COMPILER, "-cp", jars(), MAIN_CLASS, "class-data"));
       command.addAll(List.of("--file", classData.toString()));
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
+      ProcessBuilder builder = new ProcessBuilder(command);
+      builder.environment().put("RAFTWOOD_JAVA_OPTS", QUICK_COMPILER);
+      Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       if (!process.waitFor(5, TimeUnit.MINUTES) || process.exitValue() != 0) {
         process.destroyForcibly();
         throw new AssertionError("'raftwood class-data' failed: " + Files.readString(log));

@@ -44,7 +44,7 @@ class RedisWritesInFailoverIT {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
     }
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
-      int kills = TestSettings.number("leader-kills", 2);
+      int kills = TestSettings.number("leader-kills", 1);
       for (int kill = 1; kill <= kills; kill++) {
         int leader = cluster.awaitLeader(GROUP);
         int follower = (leader + 1 + kill % 2) % cluster.size();

@@ -33,8 +33,8 @@ final class TortureProcess {
     Path out = Files.createTempFile(directory, "torture", ".out");
     Map<String, String> environment =
         Map.of("RAFTWOOD_HEAP", "384m", "RAFTWOOD_JAVA_OPTS", PackagedProgram.QUICK_COMPILER);
-    ServerProcess process =
-        PackagedProgram.start(List.of("-XX:+UseSerialGC", "-Xmx512m"), out, environment, arguments);
+    List<String> flags = List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, "-Xmx512m");
+    ServerProcess process = PackagedProgram.start(flags, out, environment, arguments);
     try {
       if (!process.awaitEnd(LIMIT)) {
         throw new AssertionError("torture does not end:\n" + Files.readString(out));

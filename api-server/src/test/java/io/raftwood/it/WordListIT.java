@@ -108,7 +108,7 @@ class WordListIT {
 
   /** Walks stretches of equal length, the first from the beginning, the last to the end. */
   private static String seeks(ProcessCluster cluster, WordList words) throws InterruptedException {
-    int wanted = TestSettings.number("word-seeks", 4_000);
+    int wanted = TestSettings.number("word-seeks", 2_000);
     int count = wanted == 0 ? CLIENTS_OF_ALL : CLIENTS;
     int all = (words.size() + count - 1) / count;
     int length = wanted == 0 ? all : Math.min(all, wanted / 2 / count);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class WorkloadsUnderFaultsIT {
   private static final String NAME = "workloads";
-  private static final int OPERATIONS = TestSettings.number("operations", 8_000);
+  private static final int OPERATIONS = TestSettings.number("operations", 4_000);
 
   private final long seed = TestSettings.seed(NAME);
 

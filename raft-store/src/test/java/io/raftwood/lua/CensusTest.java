@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Garbage stops counting as memory, and nothing that a script can still reach does. */
+@Tag("compute")
 class CensusTest {
   private static final String MIB = "local function mib() return string.rep('x', 2^20) end ";
 

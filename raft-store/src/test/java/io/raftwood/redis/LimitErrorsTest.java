@@ -14,11 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A script can store an error's text, so an entry keeps the text of its group's level. */
+@Tag("compute")
 class LimitErrorsTest {
   private static final String STORE =
       "redis.call('set', 'text', redis.pcall('lpop', 'q', 500001).err)";

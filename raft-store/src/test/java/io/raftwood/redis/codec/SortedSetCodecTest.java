@@ -32,8 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("compute")
 class SortedSetCodecTest {
   private static final GoldenFile GOLDEN = GoldenFile.read("redis-1.hex");
   private static final Bytes KEY = Bytes.utf8("k");

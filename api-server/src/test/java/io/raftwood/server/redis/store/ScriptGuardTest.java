@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scripts that have hit a limit, and scripts below their feature level. */
@@ -32,6 +33,7 @@ class ScriptGuardTest {
       "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
 
   @Test
+  @Tag("compute")
   void aCallThatHitALimitPausesForASecond() {
     AtomicLong nanos = new AtomicLong();
     PrometheusRegistry registry = new PrometheusRegistry();
