@@ -29,7 +29,7 @@ final class AppendPacer {
   static final int STREAM_APPENDS = 32;
 
   /** The interval in round trips, and the most appends in one message. */
-  static final int BATCH = 8;
+  static final int BATCH = NodeOptionsFactory.INFLIGHT_APPENDS;
 
   /** Beyond this, the bytes cost more than the message and its sync. */
   static final int BYTES_MAX = 64 << 10;

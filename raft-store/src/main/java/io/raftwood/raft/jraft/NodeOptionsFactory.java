@@ -31,7 +31,7 @@ final class NodeOptionsFactory {
   private static final int READ_INDEX_LAG_MAX = 10_000;
 
   /** Each append may hold half a mebibyte, or one large entry, until a slow follower replies. */
-  private static final int INFLIGHT_APPENDS = 8;
+  static final int INFLIGHT_APPENDS = 8;
 
   /**
    * A copy takes as long as the group's size and the rate make it, so it has no time limit. Each
