@@ -36,6 +36,9 @@ public final class BatchDelay {
   private int nextRest = REST_MIN;
   private int rest;
 
+  /** The requests that were there at the last two replies, the later first. */
+  private final int[] earlier = new int[2];
+
   private int expected;
   private long untilNanos;
   private boolean waiting;
@@ -105,7 +108,7 @@ public final class BatchDelay {
    */
   public synchronized void replied(long sentNanos, int replied, int waits) {
     learn(4 * waits <= replied ? 1 : -TRUST_LOST);
-    int there = replied + waits;
+    int there = waitsForStrangers ? recentPeak(replied + waits) : replied + waits;
     long now = now();
     long journey = now - sentNanos;
     if (returning()) {
@@ -117,6 +120,17 @@ public final class BatchDelay {
     }
     nextWaitNanos = waiting ? untilNanos - now : 0;
     waiting = false;
+  }
+
+  /**
+   * One reply can cause two requests: a push is followed by the next push and by a pop, and that by
+   * an acknowledgement. Judged by the last batch alone, these stages would take turns for good.
+   */
+  private int recentPeak(int there) {
+    int peak = Math.max(there, Math.max(earlier[0], earlier[1]));
+    earlier[1] = earlier[0];
+    earlier[0] = there;
+    return peak;
   }
 
   private void learn(int change) {

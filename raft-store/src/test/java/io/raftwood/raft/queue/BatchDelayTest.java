@@ -141,6 +141,23 @@ class BatchDelayTest {
   }
 
   @Test
+  void popsWaitForThePushesThatTheyHaveLeftBehindBefore() {
+    replied(all, 4, 4);
+    replied(all, 4, 0);
+    assertThat(complete(all, 4)).isFalse();
+    assertThat(complete(all, 8)).isTrue();
+  }
+
+  @Test
+  void aClientThatIsLeftAloneWaitsThreeTimesAtMost() {
+    replied(all, 16, 0);
+    for (int i = 0; i < 3; i++) {
+      replied(all, 1, 0);
+    }
+    assertThat(complete(all, 1)).isTrue();
+  }
+
+  @Test
   void noneNeverWaits() {
     BatchDelay none = BatchDelay.none();
     none.replied(0, 100, 0);
