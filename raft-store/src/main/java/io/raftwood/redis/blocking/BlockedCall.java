@@ -320,8 +320,11 @@ public final class BlockedCall {
     public boolean woken(Runnable sent) {
       return whenIdle(
           () -> {
-            guarded(BlockedCall.this::attempt);
-            sent.run();
+            try {
+              attempt();
+            } finally {
+              sent.run();
+            }
           });
     }
 

@@ -57,8 +57,8 @@ public record BlockingHost(
 
   /** Receives changes that are already visible in this node's replica. */
   public interface Listener {
-    /** A key of {@code group} has changed. */
-    void changed(String group, int database, Bytes key);
+    /** Keys of {@code group} have changed. It may do short reads of the replica. */
+    void changed(String group, List<DatabaseKey> keys);
 
     /** Any key may have changed unnoticed. */
     void missed();

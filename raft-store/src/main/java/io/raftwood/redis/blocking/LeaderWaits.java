@@ -1,6 +1,5 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.InternalCommand;
@@ -141,10 +140,14 @@ final class LeaderWaits implements BlockingHost.Listener {
   }
 
   @Override
-  public void changed(String group, int database, Bytes key) {
+  public void changed(String group, List<DatabaseKey> keys) {
     Group led = groups.get(group);
-    if (led != null && led.queues().touch(database, key)) {
-      scheduleWake();
+    boolean awaited = false;
+    for (DatabaseKey key : keys) {
+      awaited |= led != null && led.queues().touch(key.database(), key.name());
+    }
+    if (awaited && wakeScheduled.compareAndSet(false, true)) {
+      tasks.executeOn(Runnable::run, this::wakeAll);
     }
   }
 
@@ -156,12 +159,13 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   private void scheduleWake() {
     if (wakeScheduled.compareAndSet(false, true)) {
-      tasks.execute(
-          () -> {
-            wakeScheduled.set(false);
-            groups.values().forEach(this::wake);
-          });
+      tasks.execute(this::wakeAll);
     }
+  }
+
+  private void wakeAll() {
+    wakeScheduled.set(false);
+    groups.values().forEach(this::wake);
   }
 
   private void wake(Group group) {

@@ -7,6 +7,7 @@ import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.redis.blocking.Blocking;
@@ -30,6 +31,7 @@ import io.raftwood.server.replica.LeaderRedisStore;
 import io.raftwood.server.route.DataGroupClient;
 import io.raftwood.server.route.DirectoryLocator;
 import io.raftwood.watch.EventFeed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,11 +133,13 @@ public final class RedisService {
                 new EventFeed.Listener() {
                   @Override
                   public void accept(String group, List<Event> changes, ChangePosition next) {
+                    List<DatabaseKey> keys = new ArrayList<>(changes.size());
                     for (Event change : changes) {
                       if (change instanceof KeyEvent event) {
-                        listener.changed(group, event.database(), event.key());
+                        keys.add(new DatabaseKey(event.database(), event.key()));
                       }
                     }
+                    listener.changed(group, keys);
                   }
 
                   @Override
