@@ -125,7 +125,11 @@ final class ProcessCluster implements Cluster {
 
   @Override
   public void launch(int i) throws IOException {
-    Map<String, String> environment = spec.environments().getOrDefault(i, Map.of());
+    launch(i, spec.environments().getOrDefault(i, Map.of()));
+  }
+
+  /** Launches node {@code i} with another environment than its spec has. */
+  void launch(int i, Map<String, String> environment) throws IOException {
     processes.set(i, PackagedProgram.server(program, nodes.get(i), environment, spec.optimized()));
   }
 

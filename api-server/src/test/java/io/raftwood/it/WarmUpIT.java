@@ -6,6 +6,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.server.warmup.WarmUp;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,29 +21,36 @@ class WarmUpIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Map<String, String> WARMS_UP = Map.of(PackagedProgram.WARM_UP, "1m");
   private static final String DONE = "warmed up with";
+  private static final String SEGMENT = "leader/log/0000000001.seg";
 
   @TempDir Path directory;
 
-  /** The first node warms up; the others are warm from the start. */
+  /**
+   * The first node warms up: with a Redis port until it is stopped, and then without one to the
+   * end. The others are warm from the start.
+   */
   @Test
   void aColdNodeIsSparedAndLeavesNothingBehind() throws Exception {
     int redisPort = FreePorts.take(1).get(0);
     Map<String, String> withRedis = new HashMap<>(WARMS_UP);
     withRedis.put("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort));
-    ClusterSpec spec =
-        ClusterSpec.calm().with("raft.prefer-leader", "false").withEnvironment(0, withRedis);
+    ClusterSpec spec = ClusterSpec.calm().with("raft.prefer-leader", "false");
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
       PlainHttp http = new PlainHttp(cluster);
       Path scratch = cluster.node(0).data().resolve(WarmUp.DIRECTORY);
-      Await.until("the warm-up ends", LIMIT, () -> warmUps(cluster) == 1, cluster::logs);
-      assertRedisWasWarmedUnseen(cluster, redisPort);
+      cluster.stop(0);
+      cluster.launch(0, withRedis);
+      Await.until(
+          "each Redis command has run", LIMIT, () -> isInSecondPass(scratch), cluster::logs);
+      Await.until("the node has caught up", LIMIT, () -> isCurrent(http), cluster::logs);
+      assertRedisClientsAreUnseen(cluster, redisPort);
       cluster.stop(0);
       assertThat(scratch).doesNotExist();
       Files.createDirectories(scratch.resolve("leader/log"));
-      Files.writeString(scratch.resolve("leader/log/0000000001.seg"), "left by a killed node");
+      Files.writeString(scratch.resolve(SEGMENT), "left by a killed node");
       int leader = cluster.awaitLeader("data-0", 0);
 
-      cluster.launch(0);
+      cluster.launch(0, WARMS_UP);
       Await.until("the node has caught up", LIMIT, () -> isCurrent(http), cluster::logs);
       assertThat(http.status(0, "PUT", "/put?key=k", "", "served while cold")).isEqualTo(200);
       cluster.stop(leader);
@@ -51,6 +59,7 @@ class WarmUpIT {
 
       cluster.awaitReady(0);
       assertThat(warmUps(cluster)).as(cluster::logs).isEqualTo(2);
+      assertThat(lines(cluster, DONE).get(1)).contains(" 0 Redis commands");
       Await.until("the scratch data is deleted", LIMIT, () -> Files.notExists(scratch));
       assertThat(http.ask(0, "GET", "/range?prefix=", "", "").text()).doesNotContain("scratch");
       assertThat(http.ask(0, "GET", "/metrics", "", "").text())
@@ -77,9 +86,14 @@ class WarmUpIT {
     }
   }
 
-  private static void assertRedisWasWarmedUnseen(ProcessCluster cluster, int port)
+  /** Each pass over the Redis commands has its own hash tag, which shows in the scratch log. */
+  private static boolean isInSecondPass(Path scratch) throws IOException {
+    return Files.readString(scratch.resolve(SEGMENT), StandardCharsets.ISO_8859_1)
+        .contains("{1-scratch}");
+  }
+
+  private static void assertRedisClientsAreUnseen(ProcessCluster cluster, int port)
       throws IOException {
-    assertThat(lines(cluster, DONE).get(0)).containsPattern("[1-9]\\d{3,} Redis commands");
     try (RespClient redis = new RespClient(port)) {
       assertThat(redis.ask("INFO", "everything"))
           .contains("total_connections_received:1\r", "connected_clients:1\r")
