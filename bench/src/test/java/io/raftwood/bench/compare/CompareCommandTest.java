@@ -143,6 +143,21 @@ class CompareCommandTest {
   }
 
   @Test
+  void roundsThatRunBackToBackSendNothingUnmeasuredFirst() throws Exception {
+    try (LoopbackServer one = new LoopbackServer(request -> OK)) {
+      CompareRun.Settings settings =
+          new CompareRun.Settings(
+              List.of(1), 20, 10, 2, Duration.ZERO, Duration.ofMillis(50), 0, false);
+      assertThat(
+              new CompareRun(settings, line -> {})
+                  .backToBack(ComparedWorkload.PUT, new FakePeer("one", one, true)))
+          .extracting(LoadReport::plan)
+          .hasSize(2)
+          .allMatch(plan -> !plan.workload().preload() && plan.timing().warmUp().isZero());
+    }
+  }
+
+  @Test
   void unknownWorkloadsAreNamed() {
     StringWriter err = new StringWriter();
     int exit =
