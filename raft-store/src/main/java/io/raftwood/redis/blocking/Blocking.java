@@ -85,8 +85,8 @@ public final class Blocking implements PeerService {
   }
 
   private void tick() {
-    tasks.execute(led::tick);
-    tasks.execute(waits::tick);
+    tasks.executeLong(led::tick);
+    tasks.executeLong(waits::tick);
     if (!receipts.isSettled()) {
       receipts.settleOverdue();
       var unused = schedule(NodeReceipts.OVERDUE.toMillis(), receipts::settleOverdue);

@@ -138,9 +138,13 @@ public record BlockingHost(
   /** Queries the local {@code replica}; empty if it is stopping. */
   static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
     // A brief query needs no snapshot, for which the tablet would flush its buffered rows.
+    return readBriefly(replica, query, executor).or(() -> ask(replica, query, executor));
+  }
+
+  /** Like {@link #read}, but also empty if the query is too long for an I/O thread. */
+  static Optional<RedisReply> readBriefly(RaftGroup replica, Invocation query, Executor executor) {
     return ask(replica, query.inMode(Invocation.Mode.BRIEF), executor)
-        .filter(reply -> !reply.equals(RedisErrors.LONG))
-        .or(() -> ask(replica, query, executor));
+        .filter(reply -> !reply.equals(RedisErrors.LONG));
   }
 
   private static Optional<RedisReply> ask(RaftGroup replica, Invocation query, Executor executor) {

@@ -1,8 +1,10 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.raft.DatabaseKey;
+import io.raftwood.raft.RaftGroup;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
@@ -28,6 +30,9 @@ final class LeaderWaits implements BlockingHost.Listener {
   /** The waits of a node that has sent nothing for this long are dropped. */
   private static final long SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** Most queues that one task counts on a borrowed thread. */
+  private static final int BORROWED_READS_MAX = 32;
+
   private final BlockingHost host;
   private final WaitTasks tasks;
   private final LongSupplier nanos;
@@ -35,6 +40,9 @@ final class LeaderWaits implements BlockingHost.Listener {
   private final AtomicBoolean wakeScheduled = new AtomicBoolean();
   private Optional<Runnable> stopFollowing = Optional.empty();
   private volatile long bytes;
+
+  /** Of the running {@link #wakeAll}; negative once it has skipped a queue. */
+  private int borrowedReadsLeft;
 
   private record Group(String name, WaitQueues queues, Map<ReceiptOwner, Session> sessions) {}
 
@@ -165,7 +173,12 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   private void wakeAll() {
     wakeScheduled.set(false);
+    borrowedReadsLeft = BORROWED_READS_MAX;
     groups.values().forEach(this::wake);
+    if (borrowedReadsLeft < 0) {
+      wakeScheduled.set(true);
+      tasks.executeLong(this::wakeAll);
+    }
   }
 
   private void wake(Group group) {
@@ -177,14 +190,28 @@ final class LeaderWaits implements BlockingHost.Listener {
     byNode.forEach((owner, ids) -> send(group, owner, ids));
   }
 
-  /** Assumes 1 if the query fails: a spurious wake-up is better than a missed one. */
+  /** A borrowed thread skips a queue that would hold it up, and leaves its key touched. */
   private long available(Group group, Awaited awaited) {
-    return host.replicas()
-        .find(group.name())
-        .flatMap(
-            replica -> BlockingHost.read(replica, InternalCommand.COUNT.with(awaited, 0), tasks))
-        .<Long>map(reply -> reply instanceof RedisReply.Number count ? count.number() : 1L)
-        .orElse(1L);
+    Optional<RaftGroup> replica = host.replicas().find(group.name());
+    Invocation query = InternalCommand.COUNT.with(awaited, 0);
+    if (!tasks.isOnBorrowedThread()) {
+      return count(replica.flatMap(found -> BlockingHost.read(found, query, tasks)));
+    }
+    Optional<RedisReply> reply =
+        borrowedReadsLeft-- > 0
+            ? replica.flatMap(found -> BlockingHost.readBriefly(found, query, tasks))
+            : Optional.empty();
+    if (reply.isPresent()) {
+      return count(reply);
+    }
+    borrowedReadsLeft = -1;
+    group.queues().touch(awaited.database(), awaited.key());
+    return 0;
+  }
+
+  /** Assumes 1 if the query has failed: a spurious wake-up is better than a missed one. */
+  private static long count(Optional<RedisReply> reply) {
+    return reply.isPresent() && reply.get() instanceof RedisReply.Number count ? count.number() : 1;
   }
 
   /** A node that cannot be woken loses all its waits, or each of them would hold up the others. */

@@ -34,6 +34,9 @@ final class NodeReceipts {
 
   private static final int OUTCOMES_MAX = 2000;
 
+  /** With more outcomes a take could be forwarded on its own, and overtake earlier ones. */
+  private static final int CARRIED_MAX = 800;
+
   private final BlockingHost host;
   private final ReceiptOwner self;
   private final Executor thread;
@@ -132,7 +135,8 @@ final class NodeReceipts {
         .groupOf(key)
         .filter(group -> startsCarryPause(group.name()))
         .filter(group -> host.hasLevel(group.name(), InternalCommand.TAKE_AND_SETTLE_LEVEL))
-        .flatMap(group -> next(host.ownedBy(group), slotEpoch, Duration.ZERO));
+        .flatMap(group -> next(host.ownedBy(group), slotEpoch, Duration.ZERO))
+        .filter(due -> due.command().outcomes().size() <= CARRIED_MAX);
   }
 
   private synchronized boolean startsCarryPause(String group) {

@@ -19,6 +19,14 @@ final class WaitTasks implements Executor {
   private final BooleanSupplier areShort;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean running = new AtomicBoolean();
+  private boolean onBorrowedThread;
+
+  private record LongTask(Runnable task) implements Runnable {
+    @Override
+    public void run() {
+      task.run();
+    }
+  }
 
   /** Only {@code ownThread} runs tasks unless they {@code areShort}. */
   WaitTasks(Executor ownThread, BooleanSupplier areShort) {
@@ -38,22 +46,39 @@ final class WaitTasks implements Executor {
   void executeOn(Executor borrowed, Runnable task) {
     tasks.add(task);
     try {
-      borrowed.execute(() -> run(areShort));
+      borrowed.execute(() -> run(true));
     } catch (RejectedExecutionException e) {
       handOver();
     }
   }
 
-  private void handOver() {
-    ownThread.execute(() -> run(() -> true));
+  /** Runs {@code task} in its turn, but never on a borrowed thread. */
+  void executeLong(Runnable task) {
+    execute(new LongTask(task));
   }
 
-  private void run(BooleanSupplier mayGoOn) {
+  /** Whether the calling task runs on a thread that has other work. */
+  boolean isOnBorrowedThread() {
+    return onBorrowedThread;
+  }
+
+  private boolean mayRunNext() {
+    Runnable next = tasks.peek();
+    return next != null
+        && (!onBorrowedThread || !(next instanceof LongTask) && areShort.getAsBoolean());
+  }
+
+  private void handOver() {
+    ownThread.execute(() -> run(false));
+  }
+
+  private void run(boolean borrowed) {
     if (tasks.isEmpty() || !running.compareAndSet(false, true)) {
       return;
     }
+    onBorrowedThread = borrowed;
     try {
-      for (int done = 0; done < RUN_MAX && !tasks.isEmpty() && mayGoOn.getAsBoolean(); done++) {
+      for (int done = 0; done < RUN_MAX && mayRunNext(); done++) {
         Blocking.logged(tasks.remove()).run();
       }
     } finally {

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -47,6 +48,7 @@ class BlockedCallTest {
   private final List<ExecutorService> ioThreads =
       Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
   private int connections;
+  private volatile boolean refusesNewTakes;
   private InMemoryBlocking cluster = new InMemoryBlocking(true);
 
   private final class Client implements Caller {
@@ -89,6 +91,11 @@ class BlockedCallTest {
 
     @Override
     public CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command) {
+      Bytes name = ((GenericCommand) command).invocation().arguments().get(0);
+      if (refusesNewTakes && name.toUtf8().equals(InternalCommand.TAKE_AND_SETTLE.name())) {
+        refusesNewTakes = false;
+        return CompletableFuture.failedFuture(new LevelTooLowException("needs level 7"));
+      }
       return store.execute(command, TestOptions.INLINE);
     }
 
@@ -183,6 +190,17 @@ class BlockedCallTest {
     cluster.call("rpush q a b c");
     assertThat(clients).map(Client::reply).containsExactly("q a", "q b", "q c");
     assertThat(cluster.messages()).isNotEmpty().allMatch(message -> message.at(0) == 1);
+  }
+
+  @Test
+  void aNodeThatLearnsOfANewLevelAfterItsReplicaStillPops() {
+    refusesNewTakes = true;
+    for (int job = 0; refusesNewTakes && job < 10_000; job++) {
+      cluster.call("rpush q a");
+      assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q a");
+    }
+    assertThat(refusesNewTakes).isFalse();
+    awaitSettled("");
   }
 
   @Test

@@ -57,6 +57,15 @@ class NodeReceiptsTest {
     assertSettledByOneWrite();
   }
 
+  @Test
+  void aTakeStaysSmallEnoughToKeepItsOrder() {
+    for (int job = 1; job < 2000; job++) {
+      receipts.delivered(receipts.begin(List.of(KEY)), job);
+    }
+    assertThat(receipts.toCarry(KEY).isPresent()).isFalse();
+    assertSettledByOneWrite();
+  }
+
   private void assertSettledByOneWrite() {
     nanos += NodeReceipts.OVERDUE.toNanos();
     receipts.settleOverdue();
