@@ -134,7 +134,7 @@ final class TrainingRun implements AutoCloseable {
     }
   }
 
-  private void load(PrintWriter err, long millis, String... options) throws IOException {
+  private void load(PrintWriter err, long millis, String... options) {
     String endpoints =
         cluster.nodes().stream()
             .map(node -> node.node().http().toString())
@@ -148,7 +148,9 @@ final class TrainingRun implements AutoCloseable {
             .setErr(err)
             .execute(all.toArray(String[]::new));
     if (code != ExitCode.OK) {
-      throw new IOException("the training load failed (see above)");
+      // On a busy machine a short turn can end before its first reply. That only costs profiles.
+      err.println(
+          "warning: no request of the training load succeeded with " + String.join(" ", options));
     }
   }
 
