@@ -86,6 +86,20 @@ class LauncherTest {
   }
 
   @Test
+  void fewCoresLimitInlining() throws IOException {
+    String calls =
+        """
+        nproc() { echo "$CORES"; }
+        export -f nproc
+        for count in 2 3; do
+          CORES=$count RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags bash raftwood server x 2>/dev/null |
+            grep -c MaxInlineLevel
+        done
+        """;
+    assertThat(said(calls).lines()).containsExactly("1", "0");
+  }
+
+  @Test
   void aSmallLimitGetsTheCollectorThatLeavesMostOfTheHeapUntouched() throws IOException {
     String calls =
         """
