@@ -170,6 +170,13 @@ class LauncherTest {
   }
 
   @Test
+  void aMalformedHeapStopsOnlyANode() throws IOException {
+    assertThat(said("export RAFTWOOD_HEAP=much; bash raftwood server .; bash raftwood admin ."))
+        .contains("'much' is not a size", "admin true")
+        .doesNotContain("server true");
+  }
+
+  @Test
   void aSmallHeapMayGrowToWhatTheLargestEntryNeeds() throws IOException {
     String calls =
         """
