@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Restarts this node if every other one is ready, and returns when it is ready again.
+"""Restarts this node if every other one is ready and votes, and returns when that holds for it too.
 
   restart-in-turn.py SECONDS AUTHORITY OWN_URL [OTHER_URL...]
 
@@ -25,7 +25,7 @@ def ready(url, authority):
     else:
         connection = http.client.HTTPConnection(address.netloc, timeout=TIMEOUT)
     try:
-        connection.request("GET", "/readyz")
+        connection.request("GET", "/readyz?voter")
         return connection.getresponse().status == 200
     except (OSError, http.client.HTTPException):
         return False

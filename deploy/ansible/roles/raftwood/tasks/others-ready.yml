@@ -1,7 +1,7 @@
 ---
-- name: Check that every other node is ready
+- name: Check that every other node is ready and votes
   ansible.builtin.uri:
-    url: "{{ raftwood_other.url }}/readyz"
+    url: "{{ raftwood_other.url }}/readyz?voter"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
     return_content: true
   loop: "{{ raftwood_nodes | rejectattr('host', 'equalto', inventory_hostname) }}"
