@@ -3,6 +3,7 @@ package io.raftwood.cli.admin;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cluster.user.UserRecord;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -79,7 +80,7 @@ final class HtpasswdFile implements AutoCloseable {
     }
     String name = line.substring(0, colon);
     String password = line.substring(colon + 1);
-    if (!UserCommand.isName(name)) {
+    if (!UserRecord.isName(name)) {
       throw refused("begins with '" + name + "': " + UserCommand.NAME_RULE);
     }
     if (password.isEmpty()) {

@@ -10,6 +10,7 @@ import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.FeatureLevel;
 import java.io.Console;
@@ -244,14 +245,10 @@ public final class UserCommand extends CommandGroup {
   }
 
   private String checked(String name) {
-    if (!isName(name)) {
+    if (!UserRecord.isName(name)) {
       throw new ParameterException(spec.commandLine(), "'" + name + "': " + NAME_RULE);
     }
     return name;
-  }
-
-  static boolean isName(String name) {
-    return name.matches("[A-Za-z0-9_.@-]{1,64}");
   }
 
   private String newPassword(NewPasswordOptions options) {

@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.cluster.user.UserRecord;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -46,8 +47,7 @@ public record AuthConfig(SettingValues values) {
   public static final Setting<String> APP_USER =
       SECTION.add(
           "auth.app-user",
-          SettingTypes.text(
-              "1..64 characters A-Za-z0-9_.@-", name -> name.matches("[A-Za-z0-9_.@-]{1,64}")),
+          SettingTypes.text("1..64 characters A-Za-z0-9_.@-", UserRecord::isName),
           "default",
           "The user that auth.app-password-file creates. A Redis client that sends only a password"
               + " logs in as default.");
