@@ -215,6 +215,7 @@ class ApplicationsIT {
 
   @Test
   @Order(5)
+  @Tag("release")
   void aRollingRestartLosesNoJobRepeatsNoneAndEndsNoWorker() throws Exception {
     List<JobQueue> queues = allQueues();
     try {

@@ -16,12 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leadership follows the slot table, under writes. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("release")
 class SlotTableIT {
   private static final String NAME = "slot-table";
   private static final String GROUP = "data-0";

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * interval are scaled down with the data.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("release")
 class SplitDiskIT {
   private static final String NAME = "split-disk";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -9,6 +9,7 @@ import static io.raftwood.it.FaultSchedule.Fault.STOP_ANY;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ class WorkloadsUnderFaultsIT {
   }
 
   @Test
+  @Tag("release")
   void threeGroupsSurviveKillsOfTheirLeaders() throws Exception {
     try (Cluster cluster =
         ProcessCluster.start(ClusterSpec.threeNodes().withDataGroups(3), directory)) {
