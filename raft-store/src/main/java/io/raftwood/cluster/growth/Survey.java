@@ -32,6 +32,9 @@ public record Survey(
     Set<String> placed,
     SplitGuard guard,
     Census census) {
+  /** Without it, the writes between a plan and its first split could block the growth at once. */
+  private static final int PLAN_MARGIN_PERCENT = 5;
+
   /** A copy of these observations with another map. */
   public Survey on(ClusterMap other) {
     return new Survey(other, nodes, leaders, placed, guard, census);
@@ -133,6 +136,11 @@ public record Survey(
 
   /** Why {@code group} must not be split at {@code cut} now. */
   public Optional<String> splitObstacle(GroupRecord group, int cut, boolean forced) {
+    return splitObstacle(group, cut, forced, 0);
+  }
+
+  private Optional<String> splitObstacle(
+      GroupRecord group, int cut, boolean forced, int marginPercent) {
     for (var replica : replicas(group).entrySet()) {
       NodeUsage node = nodes.get(replica.getKey());
       if (replica.getValue().state() == NodeUsage.State.RESTORING) {
@@ -141,13 +149,18 @@ public record Survey(
                 + group.name()
                 + " has not ended: finish it first, or run 'raftwood backup abort-restore'");
       }
-      long bytes = node.bytesToSplit(replica.getValue());
+      long bytes = node.bytesToSplit(replica.getValue()) * (100 + marginPercent) / 100;
       if (group.hostedBy(replica.getKey())
           && (node.space().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
         return Optional.of(shortage(replica.getKey(), "split " + group.name(), bytes));
       }
     }
     return forced ? Optional.empty() : crossings(cut);
+  }
+
+  /** Why a goal that splits {@code group} at {@code cut} must not be accepted. */
+  public Optional<String> plannedSplitObstacle(GroupRecord group, int cut, boolean forced) {
+    return splitObstacle(group, cut, forced, PLAN_MARGIN_PERCENT);
   }
 
   /** Why {@code node} cannot take copies of that size. */

@@ -182,7 +182,8 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
     Survey pinned = new PinPlan(survey).applied();
     for (GroupRecord group : survey.map().dataGroups()) {
       goal.cutsOf(group)
-          .forEach(cut -> GrowthPlanner.refuse(pinned.splitObstacle(group, cut, goal.forced())));
+          .forEach(
+              cut -> GrowthPlanner.refuse(pinned.plannedSplitObstacle(group, cut, goal.forced())));
     }
   }
 

@@ -153,6 +153,18 @@ class GrowthTest {
   }
 
   @Test
+  void aPlanLeavesRoomForTheWritesBeforeItsSplit() {
+    form(6);
+    GroupRecord group = map().dataGroups().get(0);
+
+    free.put("n2", 1537 * MIB);
+    assertThat(survey().plannedSplitObstacle(group, 512, false).orElseThrow())
+        .contains("1537 MiB of 1613 MiB");
+    free.put("n2", 1613 * MIB);
+    assertThat(survey().plannedSplitObstacle(group, 512, false)).isEmpty();
+  }
+
+  @Test
   void obstaclesBlockTheNextSplit() {
     form(6);
     GrowthGoal goal = plan();
