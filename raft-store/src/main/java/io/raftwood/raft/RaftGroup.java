@@ -8,6 +8,7 @@ import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -48,7 +49,15 @@ public interface RaftGroup {
    * DiskFullException}, {@link LevelTooLowException} (nothing was proposed) or {@link
    * OutcomeUnknownException} (it was; also when the deadline passes after that).
    */
-  CompletableFuture<Committed> propose(Command command, Deadline deadline);
+  default CompletableFuture<Committed> propose(Command command, Deadline deadline) {
+    return propose(command, deadline, Duration.ZERO);
+  }
+
+  /**
+   * As the other {@code propose}, but waits up to {@code grace} beyond the deadline if this replica
+   * has begun to apply the command by then.
+   */
+  CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace);
 
   /**
    * Evaluates a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease

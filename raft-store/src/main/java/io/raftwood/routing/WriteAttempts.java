@@ -13,6 +13,7 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -24,6 +25,12 @@ import java.util.function.Supplier;
 final class WriteAttempts extends Attempts {
   /** The assumed transfer rate on a busy machine, including the reply. */
   private static final int BYTES_PER_MILLI = 10_000;
+
+  /**
+   * Redis clients, whose writes have retry keys, expect the reply of a script however long it runs.
+   * The bound is for an apply thread that hangs.
+   */
+  private static final Duration APPLY_GRACE = Duration.ofMinutes(1);
 
   private final Command command;
   private final boolean hasRetryKeys;
@@ -61,7 +68,8 @@ final class WriteAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .propose(command.routedBy(slotEpoch()), deadline())
+        .propose(
+            command.routedBy(slotEpoch()), deadline(), hasRetryKeys ? APPLY_GRACE : Duration.ZERO)
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 

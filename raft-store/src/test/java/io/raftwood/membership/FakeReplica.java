@@ -20,6 +20,7 @@ import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class FakeReplica implements RaftGroup, GroupControl {
   }
 
   @Override
-  public CompletableFuture<Committed> propose(Command command, Deadline deadline) {
+  public CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace) {
     if (role != ReplicaStatus.Role.LEADER) {
       return CompletableFuture.failedFuture(new NotLeaderException(name, Optional.of("n2")));
     }

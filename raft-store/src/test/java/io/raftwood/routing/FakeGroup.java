@@ -10,6 +10,7 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.failure.ReplicationException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,7 @@ final class FakeGroup implements RaftGroup {
   }
 
   @Override
-  public CompletableFuture<Committed> propose(Command command, Deadline deadline) {
+  public CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace) {
     proposed.add(command);
     deadlines.add(deadline);
     return onPropose.apply(proposed.size());

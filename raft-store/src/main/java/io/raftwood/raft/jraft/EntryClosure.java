@@ -23,6 +23,10 @@ final class EntryClosure implements Closure {
     this.outcome = outcome;
   }
 
+  void applying() {
+    outcome.applying();
+  }
+
   void applied(List<Bytes> results, long index) {
     outcome.applied(results, index);
   }

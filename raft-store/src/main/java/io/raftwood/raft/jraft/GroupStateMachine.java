@@ -66,12 +66,14 @@ final class GroupStateMachine extends StateMachineAdapter {
         int hidden = LargeEntries.hiddenBytes(entries.getData());
         bytes += Math.max(hidden, entries.getData().remaining());
         long index = entries.getIndex();
+        if (entries.done() instanceof EntryClosure closure) {
+          closure.applying();
+        }
         AppliedEntry result =
             hidden > 0
                 ? round.apply(index, entries.getTerm(), hidden, () -> load(index))
                 : apply(round, index, entries.getTerm(), toBytes(entries.getData()));
-        if (entries.done() instanceof EntryClosure) {
-          EntryClosure closure = (EntryClosure) entries.done();
+        if (entries.done() instanceof EntryClosure closure) {
           replies.add(() -> closure.applied(result.results(), index));
         }
         if (round.isCommitted()) {

@@ -200,7 +200,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   @Override
-  public CompletableFuture<Committed> propose(Command command, Deadline deadline) {
+  public CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace) {
     if (!leads()) {
       return CompletableFuture.failedFuture(notLeader());
     }
@@ -218,7 +218,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
           new GroupUnavailableException(
               spec.group() + ": has not reached slot epoch " + command.slotEpoch()));
     }
-    return proposals.submit(command, deadline);
+    return proposals.submit(command, deadline, grace);
   }
 
   private void append(Bytes entry, EntrySink.Outcome outcome) {

@@ -8,13 +8,16 @@ import java.util.List;
 @FunctionalInterface
 public interface EntrySink {
   /**
-   * Proposes {@code entry}. A method of {@code outcome} is called from any thread; only the first
-   * call counts.
+   * Proposes {@code entry}. The methods of {@code outcome} are called from any thread; only the
+   * first result or failure counts.
    */
   void append(Bytes entry, Outcome outcome);
 
   /** The callback for one entry's outcome. */
   interface Outcome {
+    /** The entry is committed, and this replica begins to apply it. */
+    default void applying() {}
+
     /** The entry was applied here: the results of its commands in order, and its log index. */
     void applied(List<Bytes> results, long index);
 

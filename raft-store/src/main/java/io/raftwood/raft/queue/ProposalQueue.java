@@ -14,6 +14,7 @@ import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -80,7 +81,12 @@ public final class ProposalQueue {
 
   /** Proposes a command, see {@link RaftGroup#propose}. */
   public CompletableFuture<Committed> submit(Command command, Deadline deadline) {
-    Pending pending = new Pending(command, deadline);
+    return submit(command, deadline, Duration.ZERO);
+  }
+
+  /** Proposes a command whose deadline is extended by {@code grace} once it is being applied. */
+  public CompletableFuture<Committed> submit(Command command, Deadline deadline, Duration grace) {
+    Pending pending = new Pending(command, deadline, grace);
     if (commands.incrementAndGet() > settings.commandsMax()) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
@@ -302,6 +308,7 @@ public final class ProposalQueue {
   /** A command that is queued or in flight. */
   private static final class Pending {
     final Deadline deadline;
+    private final Duration grace;
     private final long bytes;
     private final int slotEpoch;
     private final boolean alone;
@@ -312,9 +319,10 @@ public final class ProposalQueue {
     final CompletableFuture<Committed> future = new CompletableFuture<>();
     private final AtomicBoolean claimed = new AtomicBoolean();
 
-    Pending(Command command, Deadline deadline) {
+    Pending(Command command, Deadline deadline, Duration grace) {
       this.command = command;
       this.deadline = deadline;
+      this.grace = grace;
       bytes = (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
       slotEpoch = command.slotEpoch();
       alone = command.family() == 0;
@@ -345,6 +353,7 @@ public final class ProposalQueue {
     private final List<Pending> batch;
     private final AtomicBoolean finished = new AtomicBoolean();
     private final long sentNanos = delay.now();
+    private volatile boolean applying;
 
     Batch(List<Pending> batch) {
       this.batch = batch;
@@ -362,6 +371,11 @@ public final class ProposalQueue {
         pending.command = null;
       }
       return packed;
+    }
+
+    @Override
+    public void applying() {
+      applying = true;
     }
 
     @Override
@@ -392,7 +406,8 @@ public final class ProposalQueue {
 
     void expire() {
       for (Pending pending : batch) {
-        if (pending.deadline.passed() && !pending.future.isDone()) {
+        long graceNanos = applying ? pending.grace.toNanos() : 0;
+        if (pending.deadline.remainingNanos() <= -graceNanos && !pending.future.isDone()) {
           pending.future.completeExceptionally(
               new OutcomeUnknownException(group + ": proposed, not applied before the deadline"));
         }

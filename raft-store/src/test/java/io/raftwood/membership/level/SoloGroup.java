@@ -74,7 +74,7 @@ final class SoloGroup implements RaftGroup {
   }
 
   @Override
-  public CompletableFuture<Committed> propose(Command command, Deadline deadline) {
+  public CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace) {
     Runnable before = beforeProposal;
     beforeProposal = () -> {};
     before.run();

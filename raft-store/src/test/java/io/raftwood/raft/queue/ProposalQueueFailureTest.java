@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bounds, deadlines and failures: each answers with the right type and gives back what it took. */
 class ProposalQueueFailureTest {
@@ -56,6 +58,32 @@ class ProposalQueueFailureTest {
     assertThat(large).isCompleted();
     assertThat(budget.used()).isZero();
     assertThat(queue.submit(Command.of(9, payload(40)), LATER)).isNotDone();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, PT10M, true",
+    "false, PT10M, false",
+    "true, PT0S, false",
+    "true, PT0.05S, false"
+  })
+  void onlyACommandThatIsBeingAppliedGetsItsGrace(
+      boolean applying, Duration grace, boolean replied) {
+    Deadline soon = Deadline.after(Duration.ofMillis(500));
+    CompletableFuture<Committed> slow = queue.submit(Command.of(9, payload(1)), soon, grace);
+    if (applying) {
+      sink.sent.get(0).outcome().applying();
+    }
+    Await.until(PATIENCE, () -> "the deadline", Deadline.after(Duration.ofMillis(550))::passed);
+    queue.tick();
+    sink.sent.get(0).applied(1);
+
+    if (replied) {
+      assertThat(slow).isCompleted();
+    } else {
+      assertThat(failure(slow)).isInstanceOf(OutcomeUnknownException.class);
+    }
+    assertNothingIsHeld();
   }
 
   @Test
