@@ -230,7 +230,10 @@ class RedisComparisonIT {
               : here.equals(there)
                   || isSameTime(here, there)
                   || adoptsSum(more -> ours.callIn(selected, more), call, here, there);
-      if (!same && !isEarlier(call, here, there) && !isLeastRank(call, here)) {
+      if (!same
+          && !isEarlier(call, here, there)
+          && !isLeastRank(call, here)
+          && !isLastEntry(call, there)) {
         return Optional.of(new Difference(List.copyOf(calls.subList(0, i + 1)), here, there));
       }
     }
@@ -328,6 +331,15 @@ class RedisComparisonIT {
         && Collections.indexOfSubList(call, arguments("rank " + Long.MIN_VALUE)) >= 0
         && here instanceof RedisReply.Error error
         && error.message().contains("value is out of range");
+  }
+
+  /** Redis 7.0 lacks the ID {@code +} of {@code XREAD}; it is compared with newer servers. */
+  private boolean isLastEntry(List<Bytes> call, RedisReply there) {
+    return !newer
+        && call.get(0).toUtf8().equals("xread")
+        && call.contains(Bytes.utf8("+"))
+        && there instanceof RedisReply.Error error
+        && error.message().startsWith("Invalid stream ID");
   }
 
   /** Redis has orders of its own, chooses others, and its cursors are other numbers. */
