@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * {@code POST /redis}: a connection that lasts for one HTTP request. The body has the commands and
  * the response their replies. It ends after the last reply, unless the client subscribes or
- * monitors. Confined to the request's I/O thread, but for {@link #leave} and {@link #close}.
+ * monitors. Confined to the request's I/O thread, but for the methods of {@link ClientConnection}.
  */
 final class HttpConnection implements ClientConnection, LongRequestListener {
   private static final String TYPE = "application/octet-stream";
@@ -140,15 +140,15 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   }
 
   @Override
+  public void stopBlocking() {
+    session.executor().execute(calls.blocking()::stop);
+  }
+
+  @Override
   public void leave() {
     leaving = true;
-    session
-        .executor()
-        .execute(
-            () -> {
-              calls.blocking().stop();
-              proceed();
-            });
+    stopBlocking();
+    session.executor().execute(this::proceed);
   }
 
   @Override

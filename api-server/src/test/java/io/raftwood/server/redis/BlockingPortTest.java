@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,6 +219,30 @@ class BlockingPortTest {
       assertThat(client.rest()).isEmpty();
       assertThat(cluster.call("get k")).isEqualTo(RedisReply.NIL);
     }
+  }
+
+  @Test
+  void aNodeThatStopsLetsAWorkerAcknowledgeItsJobAndGivesItNoOther() throws Exception {
+    Future<Void> stop;
+    try (RespClient blocked = connect("bert");
+        RespClient pops = connect("anna");
+        RespClient acknowledges = connect("anna")) {
+      blocked.send(request("BRPOP", "empty", "0"));
+      awaitBlocked(1);
+      admin.ask("LPUSH", "q", "a", "b");
+      assertThat(pops.ask("BRPOP", "q", "0")).endsWith("\na\r\n");
+
+      stop = server.beginStop();
+
+      assertThat(blocked.rest()).isEmpty();
+      assertThat(acknowledges.awaitInput(Duration.ofSeconds(1))).as("closed").isFalse();
+      assertThat(acknowledges.ask("SADD", "done", "a")).isEqualTo(":1\r\n");
+      assertThat(pops.send(request("BRPOP", "q", "0")).rest()).isEmpty();
+      assertThat(acknowledges.rest()).isEmpty();
+      assertThat(cluster.call("llen q")).isEqualTo(new RedisReply.Number(1));
+    }
+    admin.close();
+    stop.get();
   }
 
   @Test

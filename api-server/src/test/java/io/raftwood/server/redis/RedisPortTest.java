@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** Limits, figures, the end of a port. */
@@ -210,13 +210,7 @@ class RedisPortTest {
       sending.send("PING\r\nECHO ").reply();
       busy.ask("MULTI");
       busy.ask("INCR", "n");
-      FutureTask<Void> stop =
-          new FutureTask<>(
-              () -> {
-                server.stop();
-                return null;
-              });
-      new Thread(stop).start();
+      Future<Void> stop = server.beginStop();
       assertThat(idle.rest()).isEmpty();
       assertThat(busy.send("EXEC\r\n").rest()).isEqualTo("*1\r\n:1\r\n");
       assertThat(sending.send("a\r\n").rest()).isEqualTo("$1\r\na\r\n");

@@ -22,6 +22,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
@@ -150,6 +152,18 @@ public final class TestRedis implements AutoCloseable {
 
   void stop() throws InterruptedException {
     endpoint.stop(Duration.ofSeconds(10));
+  }
+
+  /** Stops on another thread, with more time for the clients than any test needs. */
+  Future<Void> beginStop() {
+    FutureTask<Void> stop =
+        new FutureTask<>(
+            () -> {
+              endpoint.stop(Duration.ofMinutes(2));
+              return null;
+            });
+    new Thread(stop).start();
+    return stop;
   }
 
   @Override

@@ -6,6 +6,9 @@ import io.raftwood.server.redis.session.Session;
 public interface ClientConnection {
   Session session();
 
+  /** Lets the current or next blocking call close the connection; from any thread. */
+  void stopBlocking();
+
   /** Closes the connection once its requests have their replies; from any thread. */
   void leave();
 

@@ -14,14 +14,17 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.xnio.XnioIoThread;
 
 /** The open Redis connections of a node, on its ports and over HTTP. Thread-safe. */
 public final class ClientRegistry {
   private static final long STOP_POLL_MILLIS = 10;
 
-  /** How long a worker has to record the last job that it was given. */
+  /** The share of a stop's grace period in which workers may finish their jobs. */
+  private static final int JOBS_PERCENT = 20;
+
+  /** How long a worker that prefetches has to record its last job, and any worker to move. */
   private static final Duration AFTER_LAST_POP = Duration.ofMillis(500);
 
   /** How long a client has to finish a transaction, or to pause its pipeline. */
@@ -32,6 +35,8 @@ public final class ClientRegistry {
 
   /** Begins at random: behind a proxy, an ID from another node must not name a connection here. */
   private final AtomicLong lastId = new AtomicLong(ThreadLocalRandom.current().nextInt(1 << 30));
+
+  private volatile boolean stopping;
 
   public ClientRegistry(SharedContext shared) {
     this.shared = shared;
@@ -51,6 +56,9 @@ public final class ClientRegistry {
 
   public void add(ClientConnection connection) {
     connections.put(connection.session().id(), connection);
+    if (stopping) {
+      connection.stopBlocking();
+    }
   }
 
   public void remove(Session session) {
@@ -78,35 +86,33 @@ public final class ClientRegistry {
   }
 
   /**
-   * Closes each connection between two commands, and all of them after {@code grace}. Those of
-   * blocked calls go first, so that workers get no more jobs here. Blocks.
+   * Closes each connection between two commands, and all of them after {@code grace}. Blocks.
+   *
+   * <p>A request that crosses the close fails, and Celery repeats neither the record of a job nor
+   * its acknowledgement. So blocking calls end first, and the other connections stay until the
+   * workers have asked for their next jobs.
    */
   public void closeAll(Duration grace) throws InterruptedException {
     Deadline end = Deadline.after(grace);
-    repeat(
-        AFTER_LAST_POP,
-        end,
-        connection -> {
-          if (connection.session().blockedCall().isPresent()) {
-            connection.leave();
-          }
-        });
+    stopping = true;
+    connections.values().forEach(ClientConnection::stopBlocking);
+    awaitNone(Session::isWorker, grace.multipliedBy(JOBS_PERCENT).dividedBy(100), end);
+    awaitNone(session -> true, AFTER_LAST_POP, end);
     connections.values().forEach(ClientConnection::leave);
-    repeat(PAUSE_AWAITED, end, connection -> {});
+    awaitNone(session -> true, PAUSE_AWAITED, end);
     for (ClientConnection connection : connections.values()) {
       connection.session().executor().execute(connection.session()::end);
       connection.leave();
     }
-    repeat(grace, end, connection -> {});
+    awaitNone(session -> true, grace, end);
     connections.values().forEach(ClientConnection::close);
   }
 
-  /** Runs {@code task} on the connections until none is left, or {@code time} is over. */
-  private void repeat(Duration time, Deadline end, Consumer<ClientConnection> task)
+  /** Waits until no open connection is {@code awaited}, or {@code time} is over. */
+  private void awaitNone(Predicate<Session> awaited, Duration time, Deadline end)
       throws InterruptedException {
     Deadline over = Deadline.after(time);
-    while (!connections.isEmpty() && !over.passed() && !end.passed()) {
-      connections.values().forEach(task);
+    while (sessions().stream().anyMatch(awaited) && !over.passed() && !end.passed()) {
       Thread.sleep(STOP_POLL_MILLIS);
     }
   }

@@ -20,7 +20,7 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
 /**
  * The socket I/O of one connection. Reads while requests can be queued, and writes as fast as the
  * client reads. There is no idle timeout: clients pool connections. Confined to the connection's
- * I/O thread, except for {@link #leave} and {@link #close}.
+ * I/O thread, except for the methods of {@link ClientConnection}.
  */
 public final class RedisConnection implements ClientConnection {
   private static final int INPUT_BYTES = 64 << 10;
@@ -111,6 +111,11 @@ public final class RedisConnection implements ClientConnection {
         return;
       }
     }
+  }
+
+  @Override
+  public void stopBlocking() {
+    session.executor().execute(calls.blocking()::stop);
   }
 
   @Override

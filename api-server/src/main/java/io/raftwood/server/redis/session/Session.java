@@ -30,9 +30,10 @@ public final class Session {
   private volatile int database;
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private volatile Optional<BlockedCall> blockedCall = Optional.empty();
+  private volatile boolean hasBlocked;
+  private volatile boolean ended;
 
   private ReplyMode replyMode = ReplyMode.ON;
-  private boolean ended;
 
   /** Creates a session; {@code executor} hands tasks to the connection's I/O thread. */
   public Session(
@@ -159,11 +160,17 @@ public final class Session {
 
   public void blockedIn(Optional<BlockedCall> call) {
     blockedCall = call;
+    hasBlocked = true;
   }
 
   /** Whether that request is currently blocked; from any thread. */
   public boolean isBlocked() {
     return blockedCall.filter(BlockedCall::isBlocked).isPresent();
+  }
+
+  /** Whether the client has sent a blocking request and may send another; from any thread. */
+  public boolean isWorker() {
+    return hasBlocked && !ended;
   }
 
   /** Restores the state of a new connection, for {@code RESET}. */
