@@ -5,7 +5,7 @@ import signal
 import sys
 import time
 from contextlib import suppress
-from multiprocessing import Process
+from multiprocessing import Pool, Process
 from uuid import uuid4
 
 from redis import Redis, ResponseError
@@ -15,6 +15,8 @@ from steps import PAGE, PORT, pages, step
 
 DAY = 86400
 WORKERS = 4
+# One builds its next page while the server stores that of the other.
+PRODUCERS = 2
 # Queue.empty() is one script, which has a limit.
 EMPTIED_MAX = 100_000
 
@@ -31,6 +33,11 @@ class QueuedJob(Job):
 def die_once():
     if get_current_job().retries_left:
         os.kill(os.getpid(), signal.SIGKILL)
+
+
+def enqueue(name, page):
+    jobs = [Queue.prepare_data(abs, (number,), result_ttl=DAY) for number in page]
+    Queue(name, connection=connection).enqueue_many(jobs)
 
 
 def start_worker(queue, jobs):
@@ -96,9 +103,8 @@ def empty(queue):
 
 def backlog(jobs, worked):
     queue = Queue("backlog", connection=connection)
-    with step(f"enqueue_many {jobs}"):
-        for page in pages(jobs):
-            queue.enqueue_many([Queue.prepare_data(abs, (number,), result_ttl=DAY) for number in page])
+    with step(f"enqueue_many {jobs}"), Pool(PRODUCERS) as producers:
+        producers.starmap(enqueue, [(queue.name, page) for page in pages(jobs)], chunksize=1)
     assert queue.count == jobs
     with step(f"work off {worked}"):
         workers = [start_worker(queue, len(range(first, worked, WORKERS))) for first in range(WORKERS)]
