@@ -7,6 +7,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.StorageWork;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommand.ScoreChange;
+import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
@@ -15,6 +16,7 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
@@ -32,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,6 +57,11 @@ class RemovedRowsCostTest {
   private static final int BEHIND_IN_OBJECTS = 10_100;
 
   private static final int PER_COMMAND = 1000;
+
+  /** Commands for single elements share log entries in a long run, as a busy leader's do. */
+  private static final int PER_ENTRY =
+      Math.max(1, Math.min(REMOVED / 5000, EntryCodec.COMMANDS_MAX));
+
   private static final Bytes TABLE = Bytes.utf8("t");
   private static final Bytes VALUE = Bytes.utf8("v");
 
@@ -172,8 +178,8 @@ class RemovedRowsCostTest {
   void tablesOfHustdb() {
     IntFunction<RecordId> field = i -> RecordId.field(TABLE, Bytes.utf8(name(i)));
     thin(
-        group -> i -> group.apply(new KvCommand.Put(field.apply(i), VALUE, 0, 0)),
-        i -> thinned.apply(new KvCommand.Delete(field.apply(i), 0)));
+        i -> command(new KvCommand.Put(field.apply(i), VALUE, 0, 0)),
+        i -> command(new KvCommand.Delete(field.apply(i), 0)));
     RecordKind kind = field.apply(0).kind();
     compare("/range", group -> group.query(range(kind, TABLE, false)));
     compare("/range, reversed", group -> group.query(range(kind, TABLE, true)));
@@ -186,9 +192,8 @@ class RemovedRowsCostTest {
   void sortedSetsOfHustdb() {
     IntFunction<RecordId> member = i -> RecordId.scored(TABLE, Bytes.utf8(name(i)));
     thin(
-        group ->
-            i -> group.apply(new KvCommand.SetScore(member.apply(i), ScoreChange.SET, i, 0, 0)),
-        i -> thinned.apply(new KvCommand.Delete(member.apply(i), 0)));
+        i -> command(new KvCommand.SetScore(member.apply(i), ScoreChange.SET, i, 0, 0)),
+        i -> command(new KvCommand.Delete(member.apply(i), 0)));
     compare("zrangebyrank", group -> group.query(new KvQuery.RangeByRank(TABLE, 0, 2, true)));
     compare(
         "zrangebyscore",
@@ -200,12 +205,9 @@ class RemovedRowsCostTest {
     TreeId tree = TreeId.of("t");
     IntFunction<Bytes> key = i -> Bytes.utf8(name(i));
     thin(
-        group ->
-            i ->
-                apply(
-                    group,
-                    new TreeCommand.Insert(tree, key.apply(i), VALUE, Optional.of(Fanout.DEFAULT))),
-        i -> apply(thinned, new TreeCommand.Delete(tree, key.apply(i), Optional.empty())));
+        i ->
+            command(new TreeCommand.Insert(tree, key.apply(i), VALUE, Optional.of(Fanout.DEFAULT))),
+        i -> command(new TreeCommand.Delete(tree, key.apply(i), Optional.empty())));
     for (TreeQuery query :
         List.of(
             new TreeQuery.Seek(tree, key.apply(REMOVED / 2)),
@@ -217,22 +219,22 @@ class RemovedRowsCostTest {
     }
   }
 
-  private static void apply(InMemoryRedis group, TreeCommand command) {
-    group.apply(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command)));
+  private static Command command(TreeCommand command) {
+    return Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command));
+  }
+
+  private static Command command(KvCommand command) {
+    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
   }
 
   private static KvQuery range(RecordKind kind, Bytes table, boolean reverse) {
     return new KvQuery.Range(kind, table, NameRange.ALL, reverse, 30, false, Optional.empty());
   }
 
-  private interface Adding {
-    IntConsumer to(InMemoryRedis group);
-  }
-
-  private void thin(Adding add, IntConsumer remove) {
-    left().forEach(add.to(fresh));
-    all().forEach(add.to(thinned));
-    removed().forEach(remove);
+  private void thin(IntFunction<Command> add, IntFunction<Command> remove) {
+    inParts(left().mapToObj(add).toList(), PER_ENTRY, fresh::applyAll);
+    inParts(all().mapToObj(add).toList(), PER_ENTRY, thinned::applyAll);
+    inParts(removed().mapToObj(remove).toList(), PER_ENTRY, thinned::applyAll);
   }
 
   private void thin(
@@ -290,10 +292,15 @@ class RemovedRowsCostTest {
 
   private static void inCommands(
       InMemoryRedis group, String command, IntStream elements, IntFunction<String> part) {
-    List<String> parts = elements.mapToObj(part).toList();
-    for (int from = 0; from < parts.size(); from += PER_COMMAND) {
-      List<String> some = parts.subList(from, Math.min(parts.size(), from + PER_COMMAND));
-      call(group, command + " " + String.join(" ", some));
+    inParts(
+        elements.mapToObj(part).toList(),
+        PER_COMMAND,
+        some -> call(group, command + " " + String.join(" ", some)));
+  }
+
+  private static <T> void inParts(List<T> all, int size, Consumer<List<T>> use) {
+    for (int from = 0; from < all.size(); from += size) {
+      use.accept(all.subList(from, Math.min(all.size(), from + size)));
     }
   }
 
