@@ -62,7 +62,7 @@ final class RankLevels {
     int moreChildren = 1;
     Node node = new Node(Bytes.EMPTY, 0, 0);
     for (int level = 1; level <= top; level++) {
-      node = node(batch, level, place).plus(moreChildren, 1);
+      node = node(batch, level, level == top ? Bytes.EMPTY : place).plus(moreChildren, 1);
       boolean splits = node.children > CHILDREN_MAX;
       if (splits) {
         split(batch, level, node);
@@ -83,7 +83,8 @@ final class RankLevels {
     int top = top(batch);
     boolean emptied = false;
     for (int level = 1; level <= top; level++) {
-      Node node = node(batch, level, place).plus(level == 1 ? -1 : 0, -1);
+      Node node =
+          node(batch, level, level == top ? Bytes.EMPTY : place).plus(level == 1 ? -1 : 0, -1);
       put(batch, level, node);
       emptied |= node.members == 0;
     }
@@ -147,16 +148,20 @@ final class RankLevels {
     return new Start(node.separator, skip);
   }
 
-  /** The number of levels; 0 for no rows. */
+  /** The number of levels; 0 for no rows. Lookups are cached, and a backward scan is not. */
   private int top(StorageView view) {
-    try (StorageCursor cursor = view.scanBackward(KeyRange.prefix(nodes))) {
-      return cursor.next() ? cursor.key().at(nodes.length()) : 0;
+    int top = 0;
+    while (view.get(key(top + 1, Bytes.EMPTY)).isPresent()) {
+      top++;
     }
+    return top;
   }
 
   /** The node of {@code level} that covers {@code place}. */
   private Node node(StorageView view, int level, Bytes place) {
-    return last(view, level, upTo(level, Bytes.EMPTY, place));
+    return place.isEmpty()
+        ? read(level, place, view.get(key(level, place)).orElseThrow(() -> noNode(level)))
+        : last(view, level, upTo(level, Bytes.EMPTY, place));
   }
 
   private Node last(StorageView view, int level, KeyRange range) {
@@ -165,7 +170,11 @@ final class RankLevels {
         return read(level, cursor);
       }
     }
-    throw new StorageException("a sorted set has no node at level " + level + ": " + nodes);
+    throw noNode(level);
+  }
+
+  private StorageException noNode(int level) {
+    return new StorageException("a sorted set has no node at level " + level + ": " + nodes);
   }
 
   /** Cuts a node in half; its parent is not told. */
@@ -232,13 +241,15 @@ final class RankLevels {
   }
 
   private Node read(int level, StorageCursor cursor) {
-    Bytes row = cursor.value();
+    return read(level, cursor.key().slice(nodes.length() + 1), cursor.value());
+  }
+
+  private static Node read(int level, Bytes separator, Bytes row) {
     if (row.length() != NODE_BYTES || row.at(0) != FORMAT) {
       throw new StorageException("not a node of level " + level + ", format 1: " + row);
     }
     ByteReader reader = new ByteReader(row);
     reader.u8();
-    Bytes separator = cursor.key().slice(nodes.length() + 1);
     return new Node(separator, reader.u32(), reader.u64());
   }
 
