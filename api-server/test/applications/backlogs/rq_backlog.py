@@ -14,7 +14,8 @@ from rq.job import Job, JobStatus
 from steps import PAGE, PORT, pages, step
 
 DAY = 86400
-WORKERS = 4
+# A worker has one write in flight, so it takes many to share a sync of the log.
+WORKERS = 16
 # One builds its next page while the server stores that of the other.
 PRODUCERS = 2
 # Queue.empty() is one script, which has a limit.
