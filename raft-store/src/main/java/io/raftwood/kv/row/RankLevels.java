@@ -8,6 +8,7 @@ import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
+import java.util.Optional;
 
 /**
  * Counts over ordered rows, level above level, as in a counted B+tree whose nodes are ranges: a
@@ -62,7 +63,7 @@ final class RankLevels {
     int moreChildren = 1;
     Node node = new Node(Bytes.EMPTY, 0, 0);
     for (int level = 1; level <= top; level++) {
-      node = node(batch, level, level == top ? Bytes.EMPTY : place).plus(moreChildren, 1);
+      node = parent(batch, level, top, level == 1 ? place : node.separator).plus(moreChildren, 1);
       boolean splits = node.children > CHILDREN_MAX;
       if (splits) {
         split(batch, level, node);
@@ -82,9 +83,10 @@ final class RankLevels {
   void removed(StorageBatch batch, Bytes place) {
     int top = top(batch);
     boolean emptied = false;
+    Bytes child = place;
     for (int level = 1; level <= top; level++) {
-      Node node =
-          node(batch, level, level == top ? Bytes.EMPTY : place).plus(level == 1 ? -1 : 0, -1);
+      Node node = parent(batch, level, top, child).plus(level == 1 ? -1 : 0, -1);
+      child = node.separator;
       put(batch, level, node);
       emptied |= node.members == 0;
     }
@@ -155,6 +157,18 @@ final class RankLevels {
       top++;
     }
     return top;
+  }
+
+  /**
+   * The node of {@code level} above {@code child}, a row's place or a node's separator. A first
+   * child shares its parent's separator, so removals in ascending order seek only in level 1.
+   */
+  private Node parent(StorageView view, int level, int top, Bytes child) {
+    if (level == top) {
+      return node(view, level, Bytes.EMPTY);
+    }
+    Optional<Bytes> row = level == 1 ? Optional.empty() : view.get(key(level, child));
+    return row.isPresent() ? read(level, child, row.get()) : node(view, level, child);
   }
 
   /** The node of {@code level} that covers {@code place}. */

@@ -8,6 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.RecordId;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,44 @@ class ScoreIndexTest {
       }
       assertThat(rows(batch)).as(order).isEmpty();
     }
+  }
+
+  @Test
+  void removingInAscendingOrderSeeksOnlyInTheFirstLevel() {
+    for (int i = 0; i < 5000; i++) {
+      insert(new Member(i, Bytes.utf8("m")));
+    }
+    // One stays behind, so that the others are not in the first node of each level.
+    for (int i = 1; i < 1100; i++) {
+      remove(new Member(i, Bytes.utf8("m")));
+    }
+    tablet.commit(batch);
+    List<Bytes> sought = new ArrayList<>();
+    batch =
+        new OverlayBatch(
+            new StorageView() {
+              @Override
+              public Optional<Bytes> get(Bytes key) {
+                return tablet.get(key);
+              }
+
+              @Override
+              public StorageCursor scan(KeyRange range) {
+                sought.add(range.from());
+                return tablet.scan(range);
+              }
+
+              @Override
+              public StorageCursor scanBackward(KeyRange range) {
+                sought.add(range.from());
+                return tablet.scanBackward(range);
+              }
+            });
+
+    remove(new Member(1100, Bytes.utf8("m")));
+
+    assertThat(sought).containsExactly(levelPrefix(1));
+    recount("after the removal");
   }
 
   private int next(String order, int size) {
@@ -184,6 +224,7 @@ class ScoreIndexTest {
       }
       String where = when + " level " + level;
       assertThat(children).as(where).allMatch(n -> n >= 1 && n <= RankLevels.CHILDREN_MAX + 1);
+      assertThat(level == 1 || below.containsAll(separators)).as(where).isTrue();
       List<Long> ones = Collections.nCopies(below.size(), 1L);
       assertThat(children).as(where).isEqualTo(sums(separators, below, ones));
       assertThat(members).as(where).isEqualTo(sums(separators, below, weights));
