@@ -122,8 +122,9 @@ def backlog(jobs, worked):
     with step(f"empty {last}"):
         empty(queue)
         queue.delete()
-    for pattern in ("rq:job:*", "rq:queue:*", "rq:finished:backlog"):
-        assert next(connection.scan_iter(pattern, PAGE), None) is None, pattern
+    with step("scan what is left"):
+        for key in connection.scan_iter("rq:*", PAGE):
+            assert not key.startswith((b"rq:job:", b"rq:queue:", b"rq:finished:backlog")), key
 
 
 def overdue(entries):
