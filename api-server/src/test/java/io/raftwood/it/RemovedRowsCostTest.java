@@ -170,7 +170,10 @@ class RemovedRowsCostTest {
     inCommands(fresh, "MSET", left(), i -> name(i) + " v");
     inCommands(thinned, "MSET", all(), i -> name(i) + " v");
     inCommands(thinned, "DEL", removed(), RemovedRowsCostTest::name);
-    compare("KEYS *", "SCAN 0 COUNT 100", "RANDOMKEY");
+    compare("KEYS *", "SCAN 0 COUNT 100");
+    // It reads from a random slot on, so one call passes anything from one key to all of them.
+    long mean = ofHundred(fresh, "RANDOMKEY") / 100;
+    compare("RANDOMKEY", mean, group -> call(group, "RANDOMKEY"));
     compare("/range", group -> group.query(range(RecordKind.KEY, Bytes.EMPTY, false)));
   }
 
@@ -280,7 +283,10 @@ class RemovedRowsCostTest {
   }
 
   private void compare(String what, Consumer<InMemoryRedis> read) {
-    long usual = Math.max(1, work.of(() -> read.accept(fresh)));
+    compare(what, Math.max(1, work.of(() -> read.accept(fresh))), read);
+  }
+
+  private void compare(String what, long usual, Consumer<InMemoryRedis> read) {
     long first = work.of(() -> read.accept(thinned));
     IntStream.range(2, 100).forEach(i -> read.accept(thinned));
     long hundredth = work.of(() -> read.accept(thinned));
