@@ -274,18 +274,20 @@ public final class ReplicatedRedisStore implements RedisStore {
       Transaction steps = encoder.together(transaction, slots);
       return attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
     }
-    Step step = encoder.step(command, slots);
-    if (!step.writes()) {
+    if (!command.writes()) {
+      Step step = encoder.step(command, slots);
       return needsWorkMax(command, options)
           ? script(key, step, options)
           : read(key, step.payload(), options);
     }
     // A bundled write is retried by the bundle's owner, which knows the order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
+    // Each attempt encodes anew: client memory counts one copy of a request, and a step that was
+    // kept beside its transaction would be a second.
     if (!command.has(CommandFlag.SCRIPT)) {
-      return attempt(attempts, () -> write(key, step, command, options));
+      return attempt(attempts, () -> write(key, encoder.step(command, slots), command, options));
     }
-    return attempt(attempts, () -> script(key, step, options));
+    return attempt(attempts, () -> script(key, encoder.step(command, slots), options));
   }
 
   /**
@@ -377,8 +379,9 @@ public final class ReplicatedRedisStore implements RedisStore {
           .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
     }
     // A transaction allows a longer reply, and is undone if the reply exceeds that limit too.
-    Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
-    return send(key, alone, options, result -> TransactionSteps.reply(alone, result));
+    boolean longReply = command.has(CommandFlag.LONG_REPLY);
+    Transaction alone = TransactionSteps.alone(step, longReply);
+    return send(key, alone, options, result -> TransactionSteps.replyAlone(longReply, result));
   }
 
   private CompletableFuture<Replicated<RedisReply>> together(

@@ -67,11 +67,11 @@ record TransactionSteps(StorePolicy policy) {
   }
 
   /** The reply to {@link #alone}. */
-  static RedisReply reply(Transaction alone, TransactionResult result) {
+  static RedisReply replyAlone(boolean longReply, TransactionResult result) {
     if (result instanceof TransactionResult.Exceeded exceeded) {
       return exceeded.memory() ? RedisErrors.ELEMENTS_WRITTEN : LimitErrors.WORK;
     }
-    return reply(result, alone.size() == Transaction.Size.LARGE ? TOO_MANY : TOO_LONG);
+    return reply(result, longReply ? TOO_MANY : TOO_LONG);
   }
 
   private static RedisReply reply(TransactionResult result, RedisReply tooLong) {
