@@ -2,6 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
@@ -53,8 +54,8 @@ public final class ForwardService implements PeerService {
       LocalReplicas replicas, Predicate<Query> isLong, Executor longQueries, Executor peerThreads) {
     this.replicas = replicas;
     this.isLong = isLong;
-    this.longQueries = longQueries;
-    this.peerThreads = peerThreads;
+    this.longQueries = ReplyScope.around(longQueries);
+    this.peerThreads = ReplyScope.around(peerThreads);
   }
 
   /** A command is only put into a queue. */

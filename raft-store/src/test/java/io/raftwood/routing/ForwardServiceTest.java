@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.memory.ReplyScope;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Command;
@@ -115,6 +117,27 @@ class ForwardServiceTest {
     assertThat(tasks).hasSize(1);
     assertThat(ForwardReply.decode(FakeGroup.NAME, reply.join()).result())
         .isEqualTo(FakeGroup.RESULT);
+  }
+
+  @Test
+  void aQueryKeepsItsWorkingMemoryWhileItsReplyIsSent() {
+    WorkingMemory memory = new WorkingMemory(0, 1);
+    List<Runnable> tasks = new ArrayList<>();
+    apart = tasks::add;
+    replica.onQuery =
+        level -> {
+          WorkingMemory.Grant grant = memory.grant(WorkingMemory.Purpose.QUERY);
+          grant.growToSlot().join();
+          ReplyScope.keep(grant);
+          return CompletableFuture.completedFuture(new QueryResult(FakeGroup.RESULT, 7, level));
+        };
+    CompletableFuture<Boolean> busy =
+        service.serve(longRead(60_000).encode()).thenApply(reply -> memory.isBusy());
+
+    tasks.remove(0).run();
+
+    assertThat(busy).isCompletedWithValue(true);
+    assertThat(memory.isBusy()).isFalse();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.raftwood.server.client;
 
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -31,7 +32,7 @@ public final class LongReads {
 
   /** Runs the parts of a request. */
   public Executor executor() {
-    return threads;
+    return ReplyScope.around(threads);
   }
 
   /** Requests in flight. */
@@ -52,7 +53,7 @@ public final class LongReads {
   /** Like {@link #start}, but without the limit: for short reads whose number the caller bounds. */
   public <T> CompletableFuture<T> queue(Deadline deadline, Supplier<CompletableFuture<T>> read) {
     try {
-      return CompletableFuture.supplyAsync(() -> begin(deadline, read), threads)
+      return CompletableFuture.supplyAsync(() -> begin(deadline, read), executor())
           .thenCompose(begun -> begun);
     } catch (RejectedExecutionException e) {
       return CompletableFuture.failedFuture(new GroupUnavailableException("the node is stopping"));

@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
@@ -185,7 +186,7 @@ final class OpenRequest
     try {
       // Every body is copied at least once, into a command.
       memory().addCopy(body().length());
-      route.handler().accept(this);
+      ReplyScope.run(() -> route.handler().accept(this));
       boolean copied = route.family() == OutcomeGroup.PUT || route.family() == OutcomeGroup.BATCH;
       if (copied && reader != null) {
         reader.forget();

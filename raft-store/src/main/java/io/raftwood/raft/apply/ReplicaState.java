@@ -371,7 +371,8 @@ public final class ReplicaState implements AutoCloseable {
 
     /**
      * Applies one entry to the round's batch; visible to queries after {@link #commit}. Waits if it
-     * needs more working memory than is free.
+     * needs more working memory than is free. That memory is kept at least until the next entry or
+     * commit, since this thread copies the results of forwarded commands.
      */
     public AppliedEntry apply(long index, long term, Bytes entry) {
       return apply(index, term, entry.length(), () -> entry);
@@ -381,6 +382,9 @@ public final class ReplicaState implements AutoCloseable {
     public AppliedEntry apply(long index, long term, int length, Supplier<Bytes> entry) {
       if (index <= applier.position().index()) {
         return AppliedEntry.SKIPPED;
+      }
+      if (isCommitted()) {
+        meter.release();
       }
       AppliedEntry result =
           meter.run(
@@ -397,13 +401,18 @@ public final class ReplicaState implements AutoCloseable {
           || applier.level() != view.level
           || !applier.ownership().equals(view.ownership)) {
         // Queries know of a new level before there is a row that needs it.
-        commit();
+        commitBatch();
       }
       return result;
     }
 
-    /** Makes all changes of the round so far visible. */
+    /** Makes all changes of the round so far visible, and releases the working memory. */
     public void commit() {
+      commitBatch();
+      meter.release();
+    }
+
+    private void commitBatch() {
       if (batch.changes() > 0) {
         comingOwnership = applier.ownership();
         committing = applier.position().index();
@@ -412,7 +421,6 @@ public final class ReplicaState implements AutoCloseable {
       }
       publish(tablet);
       show(changes);
-      meter.release();
     }
 
     /** Whether all entries so far are visible. */

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.tls.BoundPeer;
@@ -34,7 +35,10 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
 
   @Override
   public void handleRequest(BizContext context, AsyncContext reply, PeerFrame.Request request) {
-    Channel channel = context.getConnection().getChannel();
+    ReplyScope.run(() -> serve(context.getConnection().getChannel(), reply, request));
+  }
+
+  private void serve(Channel channel, AsyncContext reply, PeerFrame.Request request) {
     LargeResponseBudget unsent = unsent(channel);
     services
         .serve(

@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OverloadedException;
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs queries within the working memory. Their threads serve others too, so none waits there: a
- * query that outgrows what is free is abandoned, and begins again when it has a slot.
+ * query that outgrows what is free is abandoned, and begins again when it has a slot. The memory
+ * outlasts the query: see {@link ReplyScope}.
  */
 record QueryMemory(WorkingMemory memory) {
   /** How long a slot is kept for a query whose executor is busy, or has stopped. */
@@ -21,13 +23,15 @@ record QueryMemory(WorkingMemory memory) {
 
   /** What {@code query} returns; empty if it would have to wait. */
   <T> Optional<T> tryRun(Supplier<T> query) {
-    MemoryMeter meter = MemoryMeter.failing(memory.grant(WorkingMemory.Purpose.QUERY));
+    ReplyScope.releasePrevious();
+    WorkingMemory.Grant grant = memory.grant(WorkingMemory.Purpose.QUERY);
     try {
-      return Optional.of(meter.run(query));
+      return Optional.of(MemoryMeter.failing(grant).run(query));
     } catch (MemoryMeter.ExhaustedException e) {
+      grant.release();
       return Optional.empty();
     } finally {
-      meter.release();
+      ReplyScope.keep(grant);
     }
   }
 
@@ -57,22 +61,34 @@ record QueryMemory(WorkingMemory memory) {
   private <T> CompletableFuture<T> runLater(
       Supplier<CompletableFuture<T>> query, Deadline patience, Executor executor) {
     WorkingMemory.Grant grant = memory.grant(WorkingMemory.Purpose.QUERY);
-    return grant
-        .growToSlot()
-        .orTimeout(patience.remainingMillis(), TimeUnit.MILLISECONDS)
-        .exceptionally(
-            late -> {
-              grant.release();
-              throw overloaded();
-            })
-        .thenCompose(granted -> runWith(grant, query, patience, executor));
+    // Completed by the query's own task, so that the reply is passed on within its scope.
+    CompletableFuture<CompletableFuture<T>> begun = new CompletableFuture<>();
+    var unused =
+        grant
+            .growToSlot()
+            .orTimeout(patience.remainingMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(
+                late -> {
+                  grant.release();
+                  throw overloaded();
+                })
+            .thenCompose(
+                granted ->
+                    begun.completeAsync(taskWith(grant, query, patience, executor), executor))
+            .whenComplete(
+                (reply, failure) -> {
+                  if (failure != null) {
+                    begun.completeExceptionally(failure);
+                  }
+                });
+    return begun.thenCompose(reply -> reply);
   }
 
   /**
-   * Runs the query on {@code executor} rather than a thread of its own, because the reply is
+   * The query as a task for {@code executor} rather than a thread of its own, because the reply is
    * accounted for there: large replies would otherwise pile up in its queue.
    */
-  private <T> CompletableFuture<T> runWith(
+  private <T> Supplier<CompletableFuture<T>> taskWith(
       WorkingMemory.Grant slot,
       Supplier<CompletableFuture<T>> query,
       Deadline patience,
@@ -87,19 +103,16 @@ record QueryMemory(WorkingMemory memory) {
                     slot.release();
                   }
                 });
-    return CompletableFuture.supplyAsync(
-            () -> {
-              if (!inTime.complete(true)) {
-                return runWithin(query, patience, executor);
-              }
-              try {
-                return query.get();
-              } finally {
-                slot.release();
-              }
-            },
-            executor)
-        .thenCompose(reply -> reply);
+    return () -> {
+      if (!inTime.complete(true)) {
+        return runWithin(query, patience, executor);
+      }
+      try {
+        return query.get();
+      } finally {
+        ReplyScope.keep(slot);
+      }
+    };
   }
 
   private static OverloadedException overloaded() {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Short commands that make an entry write long values again. */
@@ -79,6 +80,11 @@ class CacheEntryBudgetTest {
 
   private static Command command(CacheCommand command, Optional<Bytes> idempotencyKey) {
     return new Command(CacheCommand.FAMILY, idempotencyKey, CacheCommandCodec.encode(command));
+  }
+
+  @AfterEach
+  void close() {
+    round.close();
   }
 
   private List<Bytes> apply(List<Command> commands) {

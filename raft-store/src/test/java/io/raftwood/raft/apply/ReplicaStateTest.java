@@ -90,6 +90,18 @@ class ReplicaStateTest {
   }
 
   @Test
+  void aHeavyEntryKeepsItsSlotWhileItsResultsArePassedOn() {
+    try (ReplicaState.Round round = state.beginRound()) {
+      round.apply(1, 1, Integer.MAX_VALUE, () -> entry(T, Bytes.utf8("heavy")));
+      assertThat(round.isCommitted()).isTrue();
+      assertThat(state.memory().usage().slots()).isPositive();
+
+      round.apply(2, 1, entry(T, Bytes.utf8("light")));
+      assertThat(round.isCommitted()).as("with a slot it would be committed at once").isFalse();
+    }
+  }
+
+  @Test
   void anEntryThatCannotBeAppliedLeavesTheCommittedStateAlone() {
     apply(state, 1, T, "a");
     ReplicaState.Round round = state.beginRound();

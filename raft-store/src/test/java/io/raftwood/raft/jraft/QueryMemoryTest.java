@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.fixtures.Await;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OverloadedException;
@@ -65,6 +66,73 @@ class QueryMemoryTest {
 
     assertThat(reply).isCompletedWithValue("read");
     assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  @Test
+  void aQueryThatHasWaitedKeepsTheSlotWhileItsReplyIsPassedOn() {
+    CompletableFuture<Boolean> busy = heavyQuery().thenApply(reply -> memory.isBusy());
+
+    ReplyScope.run(other::release);
+
+    assertThat(busy).isCompletedWithValue(true);
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  @Test
+  void aTaskKeepsTheSlotOfItsLatestQueryAndNeverWaitsForItself() {
+    other.release();
+
+    ReplyScope.run(
+        () -> {
+          assertThat(heavyQuery()).isCompletedWithValue("read");
+          assertThat(heavyQuery()).isCompletedWithValue("read");
+          assertThat(memory.isBusy()).isTrue();
+        });
+
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  /** A connection's task goes on for as long as its client sends. */
+  @Test
+  void theEndOfANestedScopeReleasesTheSlot() {
+    other.release();
+
+    ReplyScope.run(
+        () -> {
+          ReplyScope.run(() -> assertThat(heavyQuery()).isCompletedWithValue("read"));
+          assertThat(memory.usage()).isEqualTo(UNUSED);
+        });
+  }
+
+  @Test
+  void aQueryFailsWhenItsExecutorRefusesIt() {
+    Executor full =
+        task -> {
+          throw new OverloadedException("full");
+        };
+    CompletableFuture<String> reply = query(100 << 20, Duration.ofMinutes(10), full);
+
+    other.release();
+
+    assertThat(reply).isCompletedExceptionally();
+    Await.until(
+        Duration.ofMinutes(1), () -> "it keeps the slot", () -> memory.usage().equals(UNUSED));
+  }
+
+  @Test
+  void aTaskThatFailsReleasesTheSlot() {
+    other.release();
+    Runnable failing =
+        () -> {
+          throw new IllegalStateException(heavyQuery().join());
+        };
+
+    assertThatThrownBy(() -> ReplyScope.run(failing)).hasMessage("read");
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  private CompletableFuture<String> heavyQuery() {
+    return query(100 << 20, Duration.ofMinutes(10), Runnable::run);
   }
 
   private CompletableFuture<String> query(long bytes, Duration timeout, Executor executor) {

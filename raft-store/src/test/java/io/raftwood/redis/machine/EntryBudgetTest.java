@@ -55,6 +55,7 @@ class EntryBudgetTest {
 
   @AfterEach
   void close() {
+    round.close();
     state.close();
   }
 

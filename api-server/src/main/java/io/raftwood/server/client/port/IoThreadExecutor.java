@@ -1,5 +1,6 @@
 package io.raftwood.server.client.port;
 
+import io.raftwood.memory.ReplyScope;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -41,7 +42,7 @@ final class IoThreadExecutor implements Executor {
 
   private static void run(Runnable task) {
     try {
-      task.run();
+      ReplyScope.run(task);
     } catch (RuntimeException e) {
       LOG.error("a task on an I/O thread failed", e);
     }

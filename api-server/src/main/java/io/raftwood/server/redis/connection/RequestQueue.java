@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.memory.ReplyScope;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.redis.command.LoginCommands;
@@ -104,6 +105,10 @@ public final class RequestQueue {
 
   /** Executes requests until one has to be awaited, or the output buffer is full. */
   public void run() {
+    ReplyScope.run(this::runReady);
+  }
+
+  private void runReady() {
     session.subscriptions().write(out, context.shared().replies());
     invalidate();
     while (hasCall() && untaken.leavesCapacity(context.share().replyBytes())) {
