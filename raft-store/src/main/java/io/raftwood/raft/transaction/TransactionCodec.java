@@ -35,8 +35,8 @@ public final class TransactionCodec {
   private static final int CROWDED = 4;
   private static final int EXCEEDED = 5;
 
-  /** What a part has beside its bytes, at most. */
-  private static final int OVERHEAD_BYTES = 8;
+  /** The initial capacity for a result that has no results of steps. */
+  private static final int SHORT_RESULT_BYTES = 8;
 
   /** A larger transaction has so many parts that it would delay other requests. */
   private static final int SHORT_BYTES_MAX = 4096;
@@ -49,14 +49,7 @@ public final class TransactionCodec {
    * @throws IllegalArgumentException when a part is of the kernel's own families
    */
   public static Bytes encode(Transaction transaction) {
-    long bytes = OVERHEAD_BYTES;
-    for (List<Step> steps : List.of(transaction.then(), transaction.otherwise())) {
-      for (Step step : steps) {
-        requireOpen(step.family());
-        bytes += step.payload().length() + OVERHEAD_BYTES;
-      }
-    }
-    ByteWriter writer = new ByteWriter(Math.toIntExact(bytes));
+    ByteWriter writer = new ByteWriter(Math.toIntExact(encodedBytes(transaction)));
     if (transaction.workMax() > 0) {
       writer.u8(WITH_WORK_MAX).varint(transaction.workMax());
     } else {
@@ -67,6 +60,34 @@ public final class TransactionCodec {
     write(writer, transaction.then());
     write(writer, transaction.otherwise());
     return writer.toBytes();
+  }
+
+  /** Exact, so that a large transaction is not copied to trim it. */
+  private static long encodedBytes(Transaction transaction) {
+    long bytes = 1L + ByteWriter.varintLength(transaction.conditions().size());
+    bytes += transaction.workMax() > 0 ? ByteWriter.varintLength(transaction.workMax()) : 0;
+    for (Condition condition : transaction.conditions()) {
+      Expectation expected = condition.expected();
+      bytes += 2L + ByteWriter.sizedLength(condition.query().payload());
+      bytes += 1L + expected.value().map(ByteWriter::sizedLength).orElse(0);
+      bytes +=
+          encodedBytes(expected.version())
+              + encodedBytes(expected.min())
+              + encodedBytes(expected.max());
+    }
+    return bytes + encodedBytes(transaction.then()) + encodedBytes(transaction.otherwise());
+  }
+
+  private static long encodedBytes(OptionalLong number) {
+    return number.isPresent() ? 1 + Long.BYTES : 1;
+  }
+
+  private static long encodedBytes(List<Step> steps) {
+    long bytes = ByteWriter.varintLength(steps.size());
+    for (Step step : steps) {
+      bytes += 2L + ByteWriter.sizedLength(step.payload());
+    }
+    return bytes;
   }
 
   private static void write(ByteWriter writer, Condition condition) {
@@ -89,6 +110,7 @@ public final class TransactionCodec {
   private static void write(ByteWriter writer, List<Step> steps) {
     writer.varint(steps.size());
     for (Step step : steps) {
+      requireOpen(step.family());
       writer.u8(step.writes() ? 1 : 0).u8(step.family()).sized(step.payload());
     }
   }
@@ -215,7 +237,7 @@ public final class TransactionCodec {
   /** Exact for results that can be large, to avoid a final copy. */
   private static int length(TransactionResult result) {
     if (!(result instanceof TransactionResult.Done done)) {
-      return OVERHEAD_BYTES;
+      return SHORT_RESULT_BYTES;
     }
     return 2
         + ByteWriter.varintLength(done.unmet())

@@ -268,11 +268,12 @@ public final class ReplicatedRedisStore implements RedisStore {
         : done;
   }
 
+  /** Each attempt encodes anew: steps that were kept for a retry would be one more copy. */
   private CompletableFuture<Replicated<RedisReply>> sendAsItIs(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
-      Transaction steps = encoder.together(transaction, slots);
-      return attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
+      return attempt(
+          ATTEMPTS, () -> together(key, encoder.together(transaction, slots), options.alone()));
     }
     if (!command.writes()) {
       Step step = encoder.step(command, slots);
@@ -282,8 +283,6 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
     // A bundled write is retried by the bundle's owner, which knows the order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
-    // Each attempt encodes anew: client memory counts one copy of a request, and a step that was
-    // kept beside its transaction would be a second.
     if (!command.has(CommandFlag.SCRIPT)) {
       return attempt(attempts, () -> write(key, encoder.step(command, slots), command, options));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.TotalDecoder;
@@ -11,6 +12,7 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,20 @@ class TransactionCodecTest {
           List.of(GET));
   private static final TotalDecoder DECODER =
       new TotalDecoder(TransactionCodec::decode, CorruptEntryException.class);
+
+  @Test
+  void encodingAllocatesOneCopy() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<Step> steps = Collections.nCopies(200, new Step(true, 1, Bytes.wrap(new byte[20_000])));
+    Transaction large = Transaction.large(TRANSACTION.conditions(), steps);
+    for (Transaction transaction :
+        List.of(large, large.withWorkMax(1L << 33), new Transaction(List.of(), steps, steps))) {
+      long before = threads.getCurrentThreadAllocatedBytes();
+      long length = TransactionCodec.encode(transaction).length();
+
+      assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(length * 3 / 2);
+    }
+  }
 
   @Test
   void readsWhatItWrote() {
