@@ -33,7 +33,7 @@ def single(lab: Lab) -> None:
     assert node.exec("raftwood", "kv", "get", "a", "--user", "admin", "--password-file", "admin.password") == "1"
     passed("without settings: one node, protected by a generated password")
     assert "768MiB" in run("curl", "-fsu", f"admin:{password}", "http://single:8082/admin/config")
-    assert "-Xmx1024m" in run("pgrep", "-aP", node.process.pid)
+    assert "-Xms1024m -Xmx1408m" in run("pgrep", "-aP", node.process.pid)
     stop_cleanly(node)
     passed("a limit of 4 GiB gives 1 GiB of heap and 768 MiB of block cache; SIGTERM stops it cleanly")
 

@@ -73,7 +73,7 @@ argument_specs:
         description: Networks (and all nodes) that may reach the service, by systemd's IPAddressAllow. Empty means no filter.
       raftwood_heap:
         type: str
-        description: Java heap, as for -Xmx.
+        description: Java heap, such as 1g. A reserve is added (docs/operations/sizing.md, The heap).
       raftwood_memory_max:
         type: str
         description: The unit's MemoryMax, or empty. What a node needs must fit (docs/operations/sizing.md, A node).

@@ -2,6 +2,7 @@ package io.raftwood.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.memory.NominalHeap;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +42,7 @@ final class GarbageLimit {
   }
 
   private static void watch(MemoryPoolMXBean old) {
-    GarbageLimit limit = new GarbageLimit(Runtime.getRuntime().maxMemory());
+    GarbageLimit limit = new GarbageLimit(NominalHeap.BYTES);
     while (!Thread.interrupted()) {
       if (limit.isCollectionDue(old.getUsage().getUsed())) {
         ManagementFactory.getMemoryMXBean().gc();

@@ -4,6 +4,7 @@ import io.raftwood.concurrent.Futures;
 import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.memory.NominalHeap;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.PatchedLibraries;
 import io.raftwood.server.config.ConfigException;
@@ -117,7 +118,7 @@ public final class ServerMain {
           String.join("; ", problems) + "; install the release again, without other jars", null);
     }
     HeapSize.warning(
-            Runtime.getRuntime().maxMemory(),
+            NominalHeap.BYTES,
             config.config().watch().memory() + config.config().watch().eventMemory())
         .ifPresent(LOG::warn);
     GarbageLimit.start();

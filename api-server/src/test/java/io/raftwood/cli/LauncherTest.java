@@ -2,7 +2,9 @@ package io.raftwood.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.memory.NominalHeap;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code raftwood} in front of a program that says what reached it. */
@@ -27,6 +30,10 @@ class LauncherTest {
       package io.raftwood.cli;
       public class RaftwoodMain {
         public static void main(String[] args) throws Exception {
+          if (args[1].equals("heap")) {
+            System.out.printf("nominal %d, max %d%n",
+                io.raftwood.memory.NominalHeap.BYTES >> 20, Runtime.getRuntime().maxMemory() >> 20);
+          }
           boolean there = java.nio.file.Files.exists(java.nio.file.Path.of(args[1]));
           System.out.write((args[0] + " " + there).getBytes("UTF-8"));
           System.out.flush();
@@ -60,9 +67,12 @@ class LauncherTest {
     String name = "io/raftwood/cli/RaftwoodMain.class";
     Path jar = Files.createDirectories(directory.resolve("lib")).resolve("program.jar");
     try (OutputStream out = Files.newOutputStream(jar);
-        JarOutputStream entries = new JarOutputStream(out)) {
+        JarOutputStream entries = new JarOutputStream(out);
+        InputStream heap = NominalHeap.class.getResourceAsStream("NominalHeap.class")) {
       entries.putNextEntry(new ZipEntry(name));
       entries.write(Files.readAllBytes(directory.resolve(name)));
+      entries.putNextEntry(new ZipEntry("io/raftwood/memory/NominalHeap.class"));
+      heap.transferTo(entries);
     }
   }
 
@@ -78,7 +88,8 @@ class LauncherTest {
         """;
     assertThat(said(calls))
         .containsSubsequence(
-            "MaxHeapSize=1073741824",
+            "InitialHeapSize=1073741824",
+            "MaxHeapSize=" + (1408 << 20),
             "the memory limit is 1024 MiB",
             "MaxHeapSize=536870912",
             "'512' is not a size",
@@ -187,7 +198,24 @@ class LauncherTest {
         """;
     assertThat(said(calls).lines().filter(line -> line.startsWith("MaxHeapSize=")))
         .map(line -> Long.parseLong(line.split("=", 2)[1]) >> 20)
-        .containsExactly(464L, 464L, 464L, 1024L, 1536L, 512L);
+        .containsExactly(848L, 848L, 848L, 1408L, 1920L, 896L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RAFTWOOD_HEAP=, 512, 896",
+    "RAFTWOOD_HEAP=2560m, 2560, 3072",
+    "RAFTWOOD_MEMORY_LIMIT=2Gi, 512, 896",
+    "RAFTWOOD_MEMORY_LIMIT=1536Mi, 464, 624",
+    "RAFTWOOD_MEMORY_LIMIT=1Gi, 464, 464",
+    "RAFTWOOD_JAVA_OPTS=-Xmx512m, 512, 512",
+    "RAFTWOOD_JAVA_OPTS=-XX:MaxHeapSize=2g, 2048, 2048"
+  })
+  void theReserveRaisesTheMaximumHeapButNotTheBudgets(String variable, int nominal, int max)
+      throws IOException {
+    // G1 reports the whole of -Xmx as its maximum.
+    assertThat(said(variable + " JDK_JAVA_OPTIONS=-XX:+UseG1GC bash raftwood server heap"))
+        .contains("nominal " + nominal + ", max " + max + "\n");
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Nodes with Redis ports, and with the heap, collector and malloc settings that the launcher gives
- * them. One that runs out of heap ends.
+ * them, but without the heap's reserve. One that runs out of heap ends.
  */
 record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorService threads)
     implements AutoCloseable {

@@ -25,7 +25,7 @@ public final class WorkingMemory {
   private static final long CACHE_BYTES = 152L << 20;
 
   /** The heap belongs to the process, so its nodes share this too. */
-  public static final WorkingMemory OF_PROCESS = ofHeap(Runtime.getRuntime().maxMemory());
+  public static final WorkingMemory OF_PROCESS = ofHeap(NominalHeap.BYTES);
 
   /** For work that must never wait. */
   public static final WorkingMemory UNBOUNDED = new WorkingMemory(Long.MAX_VALUE, 1);

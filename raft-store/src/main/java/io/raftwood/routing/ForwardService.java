@@ -2,6 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.memory.NominalHeap;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
  */
 public final class ForwardService implements PeerService {
   /** Each read may hold three copies of the largest value; a small heap fits two reads. */
-  private static final int READ_AT_ONCE = Runtime.getRuntime().maxMemory() < 768L << 20 ? 2 : 4;
+  private static final int READ_AT_ONCE = NominalHeap.BYTES < 768L << 20 ? 2 : 4;
 
   private static final Bytes OVER_BUDGET =
       ForwardReply.encode(new OverloadedException("too many large responses are in flight"));

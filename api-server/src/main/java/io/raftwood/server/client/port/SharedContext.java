@@ -1,6 +1,7 @@
 package io.raftwood.server.client.port;
 
 import io.raftwood.cluster.user.Users;
+import io.raftwood.memory.NominalHeap;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -44,7 +45,7 @@ public record SharedContext(
       HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
     AccessSettings access = settings.access();
     CredentialCheck credentials = new CredentialCheck(users, passwords, access.iterations());
-    ByteBudget account = ByteBudget.ofHeap(Runtime.getRuntime().maxMemory());
+    ByteBudget account = ByteBudget.ofHeap(NominalHeap.BYTES);
     return new SharedContext(
         settings,
         new ClientPorts(settings),
