@@ -208,6 +208,9 @@ class LauncherTest {
     "RAFTWOOD_MEMORY_LIMIT=2Gi, 512, 896",
     "RAFTWOOD_MEMORY_LIMIT=1536Mi, 464, 624",
     "RAFTWOOD_MEMORY_LIMIT=1Gi, 464, 464",
+    "JAVA_TOOL_OPTIONS=-Xmx2g, 512, 896",
+    "RAFTWOOD_JAVA_OPTS=-XX:SoftMaxHeapSize=400m, 512, 896",
+    "_JAVA_OPTIONS=-Xmx1g, 1024, 1024",
     "RAFTWOOD_JAVA_OPTS=-Xmx512m, 512, 512",
     "RAFTWOOD_JAVA_OPTS=-XX:MaxHeapSize=2g, 2048, 2048"
   })
@@ -216,6 +219,13 @@ class LauncherTest {
     // G1 reports the whole of -Xmx as its maximum.
     assertThat(said(variable + " JDK_JAVA_OPTIONS=-XX:+UseG1GC bash raftwood server heap"))
         .contains("nominal " + nominal + ", max " + max + "\n");
+  }
+
+  @Test
+  void warnsOfALimitThatReducesTheReserve() throws IOException {
+    String call = "RAFTWOOD_MEMORY_LIMIT=2Gi bash raftwood server x";
+    assertThat(said(call)).doesNotContain("reserve");
+    assertThat(said("RAFTWOOD_HEAP=1g " + call)).contains("reduces the heap's reserve");
   }
 
   @Test
