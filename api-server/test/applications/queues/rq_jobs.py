@@ -21,7 +21,8 @@ queue = Queue(connection=connection)
 
 
 def note(number):
-    print(f"done {number}", flush=True)
+    # One write, because the worker logs warnings to the same stream from another process.
+    os.write(1, f"done {number}\n".encode())
 
 
 def fail_once(key):

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +26,8 @@ final class Application implements AutoCloseable {
   private static final Map<String, String> INTERPRETERS =
       Map.of("py", "/usr/bin/python3", "rb", "ruby", "cjs", "node", "php", "php");
 
-  private static final int LINES_SHOWN = 40;
-
   private final String name;
-  private final Path log;
+  private final ProgramOutput output;
   private final Process process;
 
   /**
@@ -42,15 +39,12 @@ final class Application implements AutoCloseable {
   Application(String program, List<Integer> ports, Path directory, String... arguments)
       throws IOException {
     name = program + " " + String.join(" ", arguments);
-    log = Files.createTempFile(directory, "application", ".log");
     List<String> argv = new ArrayList<>();
     argv.add(INTERPRETERS.get(program.substring(program.lastIndexOf('.') + 1)));
     argv.add(SOURCES.resolve(program).toString());
     argv.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(argv)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    ProcessBuilder builder = new ProcessBuilder(argv);
+    output = new ProgramOutput(builder, directory);
     Map<String, String> environment = builder.environment();
     environment.put("PORTS", ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
     environment.put("NODE_PATH", NODE_MODULES.toString());
@@ -78,30 +72,18 @@ final class Application implements AutoCloseable {
     assertThat(process.exitValue()).as(this::toString).isZero();
   }
 
-  /** The rest of each complete line that it has printed and that begins with {@code prefix}. */
+  /** The rest of each complete line of its standard output that begins with {@code prefix}. */
   List<String> printed(String prefix) {
-    return lines().stream()
+    return output.lines().stream()
         .filter(line -> line.startsWith(prefix))
         .map(line -> line.substring(prefix.length()))
         .toList();
   }
 
-  private List<String> lines() {
-    try {
-      String text = Files.readString(log, StandardCharsets.ISO_8859_1);
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** The end of what it has printed beside its progress. */
   @Override
   public String toString() {
-    List<String> lines =
-        lines().stream().filter(line -> !line.matches("(done|accepted) \\d+")).toList();
-    List<String> last = lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
-    return "--- " + name + "\n" + String.join("\n", last) + "\n";
+    return "--- " + name + "\n" + output.tailWithout("(done|accepted) \\d+");
   }
 
   @Override

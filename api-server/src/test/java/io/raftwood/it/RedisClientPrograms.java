@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,13 +29,9 @@ final class RedisClientPrograms implements AutoCloseable {
   private final Path directory;
   private final List<Program> started = new ArrayList<>();
 
-  private record Program(String name, Process process, Path log) {
+  private record Program(String name, Process process, ProgramOutput printed) {
     String output() {
-      try {
-        return name + ":\n" + Files.readString(log);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      return name + ":\n" + printed;
     }
   }
 
@@ -63,18 +58,15 @@ final class RedisClientPrograms implements AutoCloseable {
     List<String> arguments = new ArrayList<>(List.of(interpreter));
     arguments.add(SOURCES.resolve(name).toString());
     ports.forEach(port -> arguments.add(port.toString()));
-    Path log = directory.resolve(name + ".log");
-    Process process =
-        new ProcessBuilder(arguments)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    Program program = new Program(name, process, log);
+    ProcessBuilder builder = new ProcessBuilder(arguments);
+    ProgramOutput printed = new ProgramOutput(builder, directory);
+    Process process = builder.start();
+    Program program = new Program(name, process, printed);
     started.add(program);
     Await.until(
         "the clients have been used",
         LIMIT,
-        () -> !process.isAlive() || program.output().contains("\nready\n"),
+        () -> !process.isAlive() || printed.lines().contains("ready"),
         program::output);
     assertThat(process.isAlive()).as(program::output).isTrue();
   }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -40,7 +39,8 @@ final class WritingClients implements AutoCloseable {
   private final Path directory;
   private final Map<String, String> environment;
   private final List<Process> processes = new ArrayList<>();
-  private final Map<String, Path> logs = new LinkedHashMap<>();
+  private final List<ProgramOutput> outputs = new ArrayList<>();
+  private final Map<String, ProgramOutput> logs = new LinkedHashMap<>();
 
   private record Write(long begun, long ended, String outcome) {
     boolean ok() {
@@ -100,23 +100,17 @@ final class WritingClients implements AutoCloseable {
     List<String> command = new ArrayList<>(interpreter);
     command.add(SOURCES.resolve(program).toString());
     command.addAll(List.of(clients));
-    Path log = run(command);
+    ProgramOutput log = run(command);
     List.of(clients).forEach(client -> logs.put(client, log));
   }
 
-  private Path run(List<String> command) throws IOException {
-    Path log = log(processes.size());
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+  private ProgramOutput run(List<String> command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    ProgramOutput output = new ProgramOutput(builder, directory);
     builder.environment().putAll(environment);
     processes.add(builder.start());
-    return log;
-  }
-
-  private Path log(int process) {
-    return directory.resolve(process + ".log");
+    outputs.add(output);
+    return output;
   }
 
   /** Waits until each client works, as shown by its writes from now on. */
@@ -158,34 +152,20 @@ final class WritingClients implements AutoCloseable {
   }
 
   private List<Write> writes(String client, long endedAfter) {
-    return Pattern.compile("^" + client + " (\\d+) (\\d+) (.*)\n", Pattern.MULTILINE)
-        .matcher(read(logs.get(client)))
-        .results()
+    return logs.get(client).lines().stream()
+        .map(Pattern.compile(client + " (\\d+) (\\d+) (.*)")::matcher)
+        .filter(Matcher::matches)
         .map(m -> new Write(Long.parseLong(m.group(1)), Long.parseLong(m.group(2)), m.group(3)))
         .filter(write -> write.ended() > endedAfter)
         .toList();
   }
 
-  private static String read(Path log) {
-    try {
-      return Files.readString(log, StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** The end of what each process has printed beside its successes. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < processes.size(); i++) {
-      List<String> lines = read(log(i)).lines().filter(line -> !line.endsWith(" ok")).toList();
-      text.append("--- ").append(log(i)).append('\n');
-      lines.stream()
-          .skip(Math.max(0, lines.size() - 30))
-          .forEach(line -> text.append(line).append('\n'));
-    }
-    return text.toString();
+    return outputs.stream()
+        .map(output -> "---\n" + output.tailWithout(".* ok"))
+        .collect(Collectors.joining());
   }
 
   @Override
