@@ -233,7 +233,7 @@ class RedisComparisonIT {
       if (!same
           && !isEarlier(call, here, there)
           && !isLeastRank(call, here)
-          && !isLastEntry(call, there)) {
+          && !isLastEntry(call, here, there)) {
         return Optional.of(new Difference(List.copyOf(calls.subList(0, i + 1)), here, there));
       }
     }
@@ -333,10 +333,17 @@ class RedisComparisonIT {
         && error.message().contains("value is out of range");
   }
 
-  /** Redis 7.0 lacks the ID {@code +} of {@code XREAD}; it is compared with newer servers. */
-  private boolean isLastEntry(List<Bytes> call, RedisReply there) {
+  /**
+   * Redis 7.0 lacks the ID {@code +}, which {@code XREAD} accepts and {@code XREADGROUP} rejects
+   * with an error of its own. Both are compared with newer servers.
+   */
+  private boolean isLastEntry(List<Bytes> call, RedisReply here, RedisReply there) {
+    String name = call.get(0).toUtf8();
+    boolean rejected =
+        here instanceof RedisReply.Error ours
+            && ours.message().startsWith("The + ID is meaningless");
     return !newer
-        && call.get(0).toUtf8().equals("xread")
+        && (name.equals("xread") || (name.equals("xreadgroup") && rejected))
         && call.contains(Bytes.utf8("+"))
         && there instanceof RedisReply.Error error
         && error.message().startsWith("Invalid stream ID");
