@@ -29,7 +29,7 @@
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <disruptor.version>3.4.4</disruptor.version>
-    <fastjson2.version>2.0.64</fastjson2.version>
+    <fastjson2.version>2.0.67</fastjson2.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jboss-logging.version>3.6.2.Final</jboss-logging.version>
@@ -39,7 +39,7 @@
     <lz4.version>1.15.0</lz4.version>
     <metrics.version>4.2.40</metrics.version>
     <!-- Not 4.2: bolt cannot do mutual TLS with it (4.2 verifies host names and bolt passes none). -->
-    <netty.version>4.1.135.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>3.30.6</jline.version>
     <!-- Newest that resolves: of 1.5.1 to 1.10.0 one or another artifact is missing from Maven Central. -->
