@@ -10,8 +10,8 @@ import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -104,7 +104,7 @@ final class NodeReplication implements AutoCloseable {
                 new SharedBudget(config.watch().eventMemory())),
             machines,
             cluster,
-            new AdmissionBudget(config.raft().queueBytesMax()),
+            new ByteBudget(config.raft().queueBytesMax()),
             (what, cause) -> exits.fault(what + disk.remark(), cause));
     lag =
         new VoterLag(

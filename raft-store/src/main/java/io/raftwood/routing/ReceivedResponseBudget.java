@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.peer.LargeResponseBudget;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
@@ -12,7 +12,7 @@ final class ReceivedResponseBudget {
   /** Two of the largest values with their framing. */
   private static final int BYTES_MAX = 65 << 20;
 
-  private final AdmissionBudget budget = new AdmissionBudget(BYTES_MAX);
+  private final ByteBudget budget = new ByteBudget(BYTES_MAX);
 
   /**
    * Counts {@code reply} until {@link #taken}.
@@ -21,7 +21,7 @@ final class ReceivedResponseBudget {
    */
   ForwardReply.Result admit(ForwardReply.Result reply) {
     int bytes = reply.result().length();
-    if (LargeResponseBudget.count(bytes) && !budget.tryAcquire(bytes)) {
+    if (LargeResponseBudget.count(bytes) && !budget.tryAcquireLarge(bytes)) {
       throw new OverloadedException("too many large responses are queued");
     }
     return reply;

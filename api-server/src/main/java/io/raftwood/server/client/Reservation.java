@@ -1,5 +1,6 @@
 package io.raftwood.server.client;
 
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.failure.OverloadedException;
 

@@ -1,6 +1,6 @@
 package io.raftwood.server.gateway;
 
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.LongRequestListener;

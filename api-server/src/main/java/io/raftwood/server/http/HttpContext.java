@@ -3,7 +3,7 @@ package io.raftwood.server.http;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.kv.KvStore;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.SlowLog;
 import io.raftwood.server.client.port.SharedContext;

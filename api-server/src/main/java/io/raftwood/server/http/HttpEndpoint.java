@@ -5,7 +5,7 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvStore;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.access.PasswordWork;

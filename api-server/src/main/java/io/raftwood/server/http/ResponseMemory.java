@@ -1,6 +1,6 @@
 package io.raftwood.server.http;
 
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.Reservation;
 
 /**

@@ -6,7 +6,7 @@ import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaDiskSpace;
@@ -82,7 +82,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                 new SharedBudget(0)),
             machines,
             new ClusterDirectory(),
-            new AdmissionBudget(config.raft().queueBytesMax()),
+            new ByteBudget(config.raft().queueBytesMax()),
             faults);
     replicas.seeds().allowAllSnapshots();
     splits =

@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.blocking.BlockedCall;
 import io.raftwood.redis.machine.CommandTable;
@@ -9,7 +10,6 @@ import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.tracking.Invalidator;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.ClientPorts;
 import io.raftwood.server.client.port.ConnectionGate;

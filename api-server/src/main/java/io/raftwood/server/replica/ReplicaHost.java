@@ -14,8 +14,8 @@ import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.LogPositions;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
@@ -71,7 +71,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   private final Disk disk;
   private final GroupMachines machines;
   private final ClusterDirectory cluster;
-  private final AdmissionBudget budget;
+  private final ByteBudget budget;
   private final FaultHandler faults;
   private final NodeSeeds seeds;
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
@@ -99,7 +99,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
       Disk disk,
       GroupMachines machines,
       ClusterDirectory cluster,
-      AdmissionBudget budget,
+      ByteBudget budget,
       FaultHandler faults) {
     this.runtime = runtime;
     this.settings = settings;
@@ -318,7 +318,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /** The node's budget for proposals. */
-  public AdmissionBudget budget() {
+  public ByteBudget budget() {
     return budget;
   }
 

@@ -16,8 +16,8 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
@@ -147,7 +147,7 @@ final class ScratchGroup implements AutoCloseable {
             store,
             machines.machines(NAME),
             List.of(),
-            new AdmissionBudget(MIB),
+            new ByteBudget(MIB),
             ReplicaDiskSpace.AMPLE,
             new ChangeRing(() -> MIB),
             eventBudget.newRing(),

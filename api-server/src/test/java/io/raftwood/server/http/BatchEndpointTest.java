@@ -10,7 +10,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.RawClient.Response;

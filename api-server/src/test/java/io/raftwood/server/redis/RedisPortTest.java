@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.http.TestServer;

@@ -1,6 +1,6 @@
 package io.raftwood.kv.compare;
 
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
@@ -13,12 +13,12 @@ final class CopyMemory {
 
   private static final int FREE_BYTES = 16 << 10;
 
-  private final AdmissionBudget budget;
+  private final ByteBudget budget;
   private long held;
   private boolean refused;
   private boolean released;
 
-  CopyMemory(AdmissionBudget budget) {
+  CopyMemory(ByteBudget budget) {
     this.budget = budget;
   }
 
@@ -30,7 +30,7 @@ final class CopyMemory {
   synchronized void reserve(int bytes) {
     long more = 2L * bytes - held;
     if (bytes > FREE_BYTES && more > 0 && !refused) {
-      refused = released || !budget.tryAcquire(more);
+      refused = released || !budget.tryAcquireLarge(more);
       held += refused ? 0 : more;
     }
     if (refused) {

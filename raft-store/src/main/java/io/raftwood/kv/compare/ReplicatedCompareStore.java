@@ -2,7 +2,7 @@ package io.raftwood.kv.compare;
 
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedCompareStore implements CompareStore {
   private final KvGroups groups;
   private final DivergenceListener listener;
-  private final AdmissionBudget copies = new AdmissionBudget(CopyMemory.BYTES_MAX);
+  private final ByteBudget copies = new ByteBudget(CopyMemory.BYTES_MAX);
 
   public ReplicatedCompareStore(KvGroups groups, DivergenceListener listener) {
     this.groups = groups;

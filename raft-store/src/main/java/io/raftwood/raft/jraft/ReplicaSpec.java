@@ -1,7 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import io.raftwood.change.ChangeRing;
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaDiskSpace;
@@ -42,7 +42,7 @@ public record ReplicaSpec(
     TabletStore tablets,
     List<Machine> machines,
     List<Housekeeper> housekeepers,
-    AdmissionBudget budget,
+    ByteBudget budget,
     ReplicaDiskSpace space,
     ChangeRing changes,
     ChangeRing events,

@@ -1,8 +1,8 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -47,7 +47,7 @@ public final class ProposalQueue {
 
   private final String group;
   private final ProposalSettings settings;
-  private final AdmissionBudget budget;
+  private final ByteBudget budget;
   private final ClusterClock clock;
   private final EntrySink sink;
   private final BatchDelay delay;
@@ -65,7 +65,7 @@ public final class ProposalQueue {
   public ProposalQueue(
       String group,
       ProposalSettings settings,
-      AdmissionBudget budget,
+      ByteBudget budget,
       WorkingMemory memory,
       ClusterClock clock,
       EntrySink sink,
@@ -92,7 +92,7 @@ public final class ProposalQueue {
       return CompletableFuture.failedFuture(
           new OverloadedException(group + ": " + settings.commandsMax() + " commands are queued"));
     }
-    if (!budget.tryAcquire(pending.bytes())) {
+    if (!budget.tryAcquireLarge(pending.bytes())) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
           new OverloadedException("the node's proposal byte budget is exhausted"));

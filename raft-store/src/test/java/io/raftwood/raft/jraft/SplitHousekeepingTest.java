@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.kv.machine.SweepMachine;
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
@@ -96,7 +96,7 @@ class SplitHousekeepingTest {
             tablets,
             machines,
             List.of(),
-            new AdmissionBudget(1),
+            new ByteBudget(1),
             new ReplicaDiskSpace(() -> DiskSpace.AMPLE, () -> DiskSpace.AMPLE),
             new ChangeRing(() -> 0),
             new ChangeRing(() -> 0),

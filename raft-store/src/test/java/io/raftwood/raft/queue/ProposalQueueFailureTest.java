@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -33,7 +33,7 @@ class ProposalQueueFailureTest {
   private static final Deadline LATER = Deadline.after(Duration.ofMinutes(10));
   private static final Deadline PAST = Deadline.after(Duration.ofMillis(-1));
 
-  private final AdmissionBudget budget = new AdmissionBudget(1_000);
+  private final ByteBudget budget = new ByteBudget(1_000);
   private final RecordingSink sink = new RecordingSink();
   private final ProposalQueue queue = queue(10, sink);
 

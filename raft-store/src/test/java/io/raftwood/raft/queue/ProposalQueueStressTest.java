@@ -7,8 +7,8 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.Seeds;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ProposalSettings;
@@ -39,7 +39,7 @@ class ProposalQueueStressTest {
 
   private final ExecutorService applying = Executors.newSingleThreadExecutor();
   private final ExecutorService submitting = Executors.newFixedThreadPool(THREADS);
-  private final AdmissionBudget budget = new AdmissionBudget(1 << 30);
+  private final ByteBudget budget = new ByteBudget(1 << 30);
   private final List<Bytes> applied = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicInteger inFlightMost = new AtomicInteger();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -26,7 +26,7 @@ class ProposalQueueTest {
   private static final Deadline LATER = Deadline.after(Duration.ofMinutes(10));
   private final WorkingMemory memory = new WorkingMemory(8 << 20, 1);
 
-  private final AdmissionBudget budget = new AdmissionBudget(64 << 20);
+  private final ByteBudget budget = new ByteBudget(64 << 20);
   private final RecordingSink sink = new RecordingSink();
   private final ProposalQueue queue = queue(ProposalSettings.DEFAULT, sink);
 

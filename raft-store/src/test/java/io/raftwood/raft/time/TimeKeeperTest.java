@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.peer.PeerService;
-import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.entry.Entry;
@@ -83,7 +83,7 @@ class TimeKeeperTest {
         new ProposalQueue(
             "g",
             ProposalSettings.DEFAULT,
-            new AdmissionBudget(1 << 20),
+            new ByteBudget(1 << 20),
             WorkingMemory.UNBOUNDED,
             clock,
             sink,

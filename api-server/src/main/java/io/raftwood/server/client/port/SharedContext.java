@@ -1,12 +1,12 @@
 package io.raftwood.server.client.port;
 
 import io.raftwood.cluster.user.Users;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.NominalHeap;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.SlowLog;
 import io.raftwood.server.client.access.Authentication;

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.kv.KvLimits;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import java.nio.charset.StandardCharsets;

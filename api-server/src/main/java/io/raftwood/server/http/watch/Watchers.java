@@ -4,7 +4,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.WatchSettings;

@@ -2,10 +2,10 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.OutputBufferAccount;

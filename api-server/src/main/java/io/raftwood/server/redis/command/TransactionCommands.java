@@ -2,6 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
@@ -11,7 +12,6 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.session.LocalCommand;

@@ -1,11 +1,11 @@
 package io.raftwood.server.redis.connection;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.command.Monitors;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;

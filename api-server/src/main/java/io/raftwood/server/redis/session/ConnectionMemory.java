@@ -1,8 +1,8 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.SharedContext;

@@ -1,11 +1,11 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.EncodedReplies;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
 

@@ -2,13 +2,13 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.time.Duration;
 import java.util.List;

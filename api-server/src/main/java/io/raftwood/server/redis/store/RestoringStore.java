@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
@@ -21,7 +22,6 @@ import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.rdb.RestoredValue;
 import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
-import io.raftwood.server.client.ByteBudget;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Reservation;
 import java.util.ArrayList;

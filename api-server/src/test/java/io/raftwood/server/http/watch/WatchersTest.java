@@ -3,7 +3,7 @@ package io.raftwood.server.http.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.settings.WatchSettings;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.raftwood.server.redis.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.server.client.ByteBudget;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.raftwood.server.client;
+package io.raftwood.memory;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
