@@ -5,7 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
@@ -149,7 +149,7 @@ final class NodeFailover {
   private void greet() {
     List<NodeRecord> nodes = node.cluster.nodes();
     Optional<GroupRecord> first = node.cluster.groupOfSlot(0);
-    if (first.isEmpty() || node.levels.level() < FeatureLevel.RELEASE_1_1) {
+    if (first.isEmpty() || !Feature.SENTINEL_PORT.isEnabledAt(node.levels.level())) {
       return;
     }
     Set<String> members = nodes.stream().map(NodeRecord::name).collect(Collectors.toSet());

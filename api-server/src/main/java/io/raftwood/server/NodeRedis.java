@@ -3,10 +3,10 @@ package io.raftwood.server;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.routing.RequestRouter;
@@ -97,7 +97,7 @@ final class NodeRedis {
         node.levels::level,
         () ->
             !node.membership.meta().users().confirmed()
-                && node.levels.likelyLevel() >= SlotRule.PINS_LEVEL);
+                && Feature.PINS.isEnabledAt(node.levels.likelyLevel()));
   }
 
   private NodeView view() {

@@ -4,8 +4,8 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -30,13 +30,13 @@ public record SlotRules(ClusterAdmin admin) {
    * names.
    */
   public CompletableFuture<Optional<String>> begin(SlotRule rule, Deadline deadline) {
-    if (admin.levels().level() < Ownership.LEVEL) {
+    if (!Feature.SPLITS.isEnabledAt(admin.levels().level())) {
       return !rule.hashTags() && sharding().equals(Sharding.INITIAL)
           ? CompletableFuture.completedFuture(Optional.empty())
           : CompletableFuture.failedFuture(
               new LevelTooLowException(
                   "hash tags need feature level %d; 'raftwood admin level' says what is missing"
-                      .formatted(Ownership.LEVEL)));
+                      .formatted(Feature.SPLITS.level())));
     }
     return propose(new ClusterCommand.SetRule(rule.in(0), false), deadline);
   }

@@ -1,7 +1,6 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import java.util.Optional;
 
 /**
@@ -36,9 +35,6 @@ public record Change(
     boolean more) {
   /** Larger values are not stored with the change. */
   public static final int VALUE_BYTES_MAX = 64 << 10;
-
-  /** The feature level from which changes say whether {@link #more} follow. */
-  public static final int MORE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   public Change withValue(Optional<Bytes> other) {
     return new Change(

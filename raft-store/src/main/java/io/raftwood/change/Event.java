@@ -1,15 +1,10 @@
 package io.raftwood.change;
 
-import io.raftwood.level.FeatureLevel;
-
 /**
  * A keyspace event or published message for Redis clients. Events have a ring and an order of their
  * own.
  */
 public sealed interface Event permits KeyEvent, Message {
-  /** The feature level from which there are events. */
-  int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** The position after this event. */
   ChangePosition next();
 

@@ -1,7 +1,6 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 
 /**
  * A keyspace event: what a command or expiry did to one Redis key of any type. It names no
@@ -15,9 +14,6 @@ public record KeyEvent(
     implements Event {
   /** The {@link #type} of what is no object. */
   public static final int STRING = 0;
-
-  /** The feature level from which events have an {@link #origin}. */
-  public static final int ORIGIN_LEVEL = FeatureLevel.RELEASE_1_1;
 
   /** Converts a change of the kind {@link ChangeKind#OBJECT}. */
   public static KeyEvent of(Change change) {

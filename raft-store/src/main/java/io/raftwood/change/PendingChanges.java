@@ -1,6 +1,7 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,8 @@ public final class PendingChanges implements ChangeSink {
 
   /** The next commands are applied at this feature level. */
   public void atLevel(int level) {
-    eventsWanted = wanted && level >= Event.LEVEL;
-    originsWanted = level >= KeyEvent.ORIGIN_LEVEL;
+    eventsWanted = wanted && Feature.EVENTS.isEnabledAt(level);
+    originsWanted = Feature.CLIENT_TRACKING.isEnabledAt(level);
   }
 
   /** The next events have this {@link KeyEvent#origin}. */
@@ -110,10 +111,11 @@ public final class PendingChanges implements ChangeSink {
   /**
    * Marks what was reported since {@code mark} as the changes of one command or transaction.
    *
-   * @param level the group's feature level: nodes below {@link Change#MORE_LEVEL} refuse such marks
+   * @param level the group's feature level: nodes below {@link Feature#CHANGE_MARKS} refuse such
+   *     marks
    */
   public void join(long mark, int level) {
-    if (level >= Change.MORE_LEVEL) {
+    if (Feature.CHANGE_MARKS.isEnabledAt(level)) {
       records.join((int) mark);
       events.join((int) (mark >> Integer.SIZE));
     }

@@ -1,7 +1,7 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
-import io.raftwood.raft.Ownership;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -101,8 +101,8 @@ public record Sharding(
   /** The feature level of the builds that can read this. */
   public int level() {
     return rule.pins().isEmpty() && ruleChange.pins().isEmpty()
-        ? Ownership.LEVEL
-        : SlotRule.PINS_LEVEL;
+        ? Feature.SPLITS.level()
+        : Feature.PINS.level();
   }
 
   /**

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.Feature;
 
 /**
  * An element of an object, with the object's metadata, as backups, exports and imports carry it;
@@ -54,7 +55,7 @@ public record ElementItem(
 
   /** The feature level from which a group can store it. */
   public int level() {
-    return fieldExpiryMillis == 0 ? type.level() : KvLimits.FIELD_EXPIRY_LEVEL;
+    return fieldExpiryMillis == 0 ? type.level() : Feature.FIELD_EXPIRY.level();
   }
 
   /** Whether it or its object has expired at {@code clockMillis}. */

@@ -1,7 +1,6 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -15,9 +14,6 @@ import java.util.Optional;
 public record Folders(int start, Bytes separator) {
   /** Small, because the separator is compared at every offset of each name. */
   public static final int SEPARATOR_BYTES_MAX = 16;
-
-  /** The feature level from which all nodes support folders. */
-  public static final int LEVEL = FeatureLevel.FOLDERS;
 
   /** The folder in which {@code name} lies, if any. Of a folder's name it is that folder. */
   public Optional<Bytes> of(Bytes name) {

@@ -7,6 +7,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvCommand.ScoreChange;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import java.util.Optional;
@@ -78,14 +79,14 @@ public final class KvCommandCodec {
   /** The lowest feature level at which {@code bytes} may be in a log. */
   public static int level(Bytes bytes) {
     if (isExtended(tagOf(bytes))) {
-      return Ttl.LEVEL;
+      return Feature.TTL_RULES.level();
     }
     if (bytes.length() > KvLimits.FIRST_VALUE_BYTES_MAX
         && decode(bytes) instanceof KvCommand.Put put
         && put.value().length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
-      return KvLimits.LONGEST_VALUE_LEVEL;
+      return Feature.LONGEST_VALUE.level();
     }
-    return tagOf(bytes) == MOVE_RECORDS ? KvLimits.BY_NAME_LEVEL : FeatureLevel.FIRST;
+    return tagOf(bytes) == MOVE_RECORDS ? Feature.RECORDS_BY_NAME.level() : FeatureLevel.FIRST;
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.raftwood.kv;
 
-import io.raftwood.level.FeatureLevel;
-
 /** Bounds of records; checked in the HTTP layer and again at apply. */
 public final class KvLimits {
   /** Longest key or hash field, in bytes; the request line allows less. */
@@ -18,9 +16,6 @@ public final class KvLimits {
 
   /** Largest value at the first feature level, and of commands of Redis at every level. */
   public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
-
-  /** The {@link io.raftwood.level.FeatureLevel} from which on a value may have 32 MiB. */
-  public static final int LONGEST_VALUE_LEVEL = FeatureLevel.FOLDERS;
 
   /** Largest time to live, in seconds: 30 days; above it a record never expires. */
   public static final long TTL_SECONDS_MAX = 2_592_000;
@@ -52,36 +47,6 @@ public final class KvLimits {
   /** Largest version, a u32; 1 comes after it. */
   public static final long VERSION_MAX = 0xffff_ffffL;
 
-  /** The {@link io.raftwood.level.FeatureLevel} from which on records are stored in name order. */
-  public static final int BY_NAME_LEVEL = FeatureLevel.TRANSACTIONS;
-
-  /** The {@link io.raftwood.level.FeatureLevel} from which on reads tell the time left. */
-  public static final int TIME_LEFT_LEVEL = FeatureLevel.TRANSACTIONS;
-
-  /** The {@link io.raftwood.level.FeatureLevel} from which on keys may have empty values. */
-  public static final int EMPTY_VALUE_LEVEL = FeatureLevel.REDIS_STRINGS;
-
-  /** The {@link io.raftwood.level.FeatureLevel} from which on there are objects. */
-  public static final int OBJECT_LEVEL = FeatureLevel.REDIS_OBJECTS;
-
-  /** The feature level from which an object may be a list or a stream. */
-  public static final int SEQUENCE_LEVEL = FeatureLevel.RELEASE_1_0;
-
-  /** The feature level from which the fields of a Redis hash can expire. */
-  public static final int FIELD_EXPIRY_LEVEL = FeatureLevel.RELEASE_1_1;
-
-  /** The feature level from which small hashes and sets of integers have the order of Redis. */
-  public static final int SMALL_ORDER_LEVEL = FeatureLevel.RELEASE_1_1;
-
-  /**
-   * The {@link io.raftwood.level.FeatureLevel} from which on a purge removes fewer records if they
-   * are large.
-   */
-  public static final int SHORT_PURGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
-
-  /** The {@link io.raftwood.level.FeatureLevel} from which on transactions see objects. */
-  public static final int OBJECT_GUARD_LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** Longest field or member of an object, in bytes; it may be empty. */
   public static final int ELEMENT_BYTES_MAX = MEMBER_BYTES_MAX;
 
@@ -93,9 +58,6 @@ public final class KvLimits {
 
   /** The number of Redis databases. HTTP has the keys of database 0. */
   public static final int DATABASES = 16;
-
-  /** The feature level from which there are databases other than 0. */
-  public static final int DATABASE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   private KvLimits() {}
 

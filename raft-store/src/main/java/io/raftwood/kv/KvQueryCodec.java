@@ -27,8 +27,8 @@ import io.raftwood.kv.KvQuery.Range;
 import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
@@ -188,12 +188,14 @@ public final class KvQueryCodec {
   public static int level(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
     if (tag == BOUNDED_SCAN) {
-      return Ownership.LEVEL;
+      return Feature.SPLITS.level();
     }
     if (tag == FOLDER_RANGE) {
-      return Folders.LEVEL;
+      return Feature.FOLDERS.level();
     }
-    return tag == RANGE || tag == COUNT_RANGE ? KvLimits.BY_NAME_LEVEL : FeatureLevel.FIRST;
+    return tag == RANGE || tag == COUNT_RANGE
+        ? Feature.RECORDS_BY_NAME.level()
+        : FeatureLevel.FIRST;
   }
 
   /** Whether {@code bytes} ask for a page of a range without folders; never throws. */

@@ -1,5 +1,6 @@
 package io.raftwood.kv;
 
+import io.raftwood.level.Feature;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public enum ObjectType {
 
   /** The feature level of groups that may have such objects. */
   public int level() {
-    return isSequence() ? KvLimits.SEQUENCE_LEVEL : KvLimits.OBJECT_LEVEL;
+    return isSequence() ? Feature.SEQUENCES.level() : Feature.OBJECTS.level();
   }
 
   /** The type of {@code number}, if there is one. */

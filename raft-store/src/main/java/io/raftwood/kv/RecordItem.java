@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 
 /**
@@ -63,10 +64,10 @@ public record RecordItem(
   /** The lowest {@link io.raftwood.level.FeatureLevel} of groups that may have this record. */
   public int level() {
     if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
-      return KvLimits.LONGEST_VALUE_LEVEL;
+      return Feature.LONGEST_VALUE.level();
     }
     return id.kind() == RecordKind.KEY && value.isEmpty()
-        ? KvLimits.EMPTY_VALUE_LEVEL
+        ? Feature.EMPTY_VALUES.level()
         : FeatureLevel.FIRST;
   }
 

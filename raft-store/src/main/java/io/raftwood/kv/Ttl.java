@@ -1,7 +1,5 @@
 package io.raftwood.kv;
 
-import io.raftwood.level.FeatureLevel;
-
 /**
  * A write's time to live.
  *
@@ -9,9 +7,6 @@ import io.raftwood.level.FeatureLevel;
  * @param seconds 0 or more, within what the rule allows
  */
 public record Ttl(Rule rule, long seconds) {
-  /** The feature level from which all nodes know other rules than {@link Rule#CAPPED}. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** Longest exact time: in milliseconds, and added to a clock, it still fits 64 bits. */
   public static final long EXACT_SECONDS_MAX = 9_000_000_000_000_000L;
 

@@ -30,7 +30,7 @@ public record LevelLimits(
       new LevelLimits(2L << 30, 256L << 20, 500_000, Long.MAX_VALUE, 16, true, true);
 
   public static LevelLimits of(int level) {
-    return level < FeatureLevel.RELEASE_1_1 ? RELEASE_1_0 : RELEASE_1_1;
+    return Feature.BACKLOG_LIMITS.isEnabledAt(level) ? RELEASE_1_1 : RELEASE_1_0;
   }
 
   /**

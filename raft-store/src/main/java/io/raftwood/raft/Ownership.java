@@ -2,7 +2,6 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.level.FeatureLevel;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +25,6 @@ public record Ownership(
     int cut,
     boolean hasSplit,
     SlotRule next) {
-  /** The feature level from which groups can split. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   public static final int NO_CUT = 0;
 
   /** The ownership before any split was prepared: the group serves all that is routed to it. */

@@ -3,7 +3,6 @@ package io.raftwood.raft;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -16,14 +15,6 @@ import java.util.Optional;
  * @param sequence grows with each command of the writer
  */
 public record RetryKey(Bytes writer, long sequence) {
-  /** The {@link FeatureLevel} from which a group tells these keys from others on transactions. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
-  /**
-   * The cluster's level from which bundles and plain commands are sent with these keys. A group
-   * honours them at any level: its own may lag behind, and no earlier build has written any.
-   */
-  public static final int PLAIN_LEVEL = FeatureLevel.RELEASE_1_1;
 
   /** Length of a writer's ID. */
   public static final int WRITER_BYTES = 18;

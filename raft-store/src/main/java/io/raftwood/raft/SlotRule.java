@@ -2,7 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +18,6 @@ import java.util.TreeMap;
  * @param pins for each pinned database, the slot that places all its names
  */
 public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
-  /** The feature level from which databases can be pinned. */
-  public static final int PINS_LEVEL = FeatureLevel.RELEASE_1_1;
-
   /** Why a request has no group while the rule changes. */
   public static final String CHANGING =
       "hash tags are being turned on or off, or a pin is being changed";
@@ -51,7 +48,7 @@ public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
   private static final int TAGGED = 1;
   private static final int PINNED = 2;
 
-  /** Without pins it is one byte, which builds before {@link #PINS_LEVEL} read too. */
+  /** Without pins it is one byte, which builds before {@link Feature#PINS} read too. */
   public static final Layout<SlotRule> LAYOUT =
       f -> {
         int flags =

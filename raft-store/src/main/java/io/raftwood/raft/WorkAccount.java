@@ -1,6 +1,6 @@
 package io.raftwood.raft;
 
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 
 /**
  * The work budget of one command, query or transaction, in bytes read; a row and a step of a
@@ -10,9 +10,6 @@ import io.raftwood.level.FeatureLevel;
  * level. For one thread.
  */
 public final class WorkAccount {
-  /** The {@link FeatureLevel} from which writes pay for all their work. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** The limit of a command: all others of its group wait for it. */
   public static final long COMMAND_MAX = 1L << 30;
 
@@ -88,7 +85,7 @@ public final class WorkAccount {
     return new WorkAccount(SHORT_QUERY_MAX, TransactionMemory.unlimited(), Kind.SHORT_QUERY);
   }
 
-  /** An account for a write below {@link #LEVEL}: keys and patterns are free. */
+  /** An account for a write below {@link Feature#METERED_WORK}: keys and patterns are free. */
   public static WorkAccount legacy(long limit) {
     return new WorkAccount(limit, TransactionMemory.unlimited(), Kind.LEGACY);
   }

@@ -2,7 +2,6 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.Set;
 
@@ -15,9 +14,6 @@ import java.util.Set;
  */
 public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<CommandFlag> flags)
     implements RedisCommand {
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that have such commands. */
-  public static final int FIRST_LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** So many numbers fit a plain result. */
   private static final int PLAIN_NUMBERS_MAX = 1000;
 

@@ -3,7 +3,6 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRange;
 import java.util.List;
 
@@ -49,9 +48,6 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
                   f.list(
                       Settle::outcomes,
                       g -> new Outcome(g.varint(Outcome::serial), g.varint(Outcome::delivered)))));
-
-  /** The feature level of {@link #TAKE_AND_SETTLE}. */
-  public static final int TAKE_AND_SETTLE_LEVEL = FeatureLevel.RELEASE_1_1;
 
   /** Replies as {@link #TAKE}, with the reply to {@link #SETTLE} as a third element. */
   public static final InternalCommand<TakeAndSettle> TAKE_AND_SETTLE =

@@ -1,6 +1,6 @@
 package io.raftwood.redis;
 
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisReply.Error;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -140,7 +140,7 @@ public final class LimitErrors {
 
   /** {@code reply} as a group at feature level {@code level} gives it. */
   public static RedisReply atLevel(int level, RedisReply reply) {
-    return level < FeatureLevel.RELEASE_1_1 && FORMER.containsKey(reply)
+    return !Feature.LIMIT_ADVICE.isEnabledAt(level) && FORMER.containsKey(reply)
         ? FORMER.get(reply)
         : reply;
   }

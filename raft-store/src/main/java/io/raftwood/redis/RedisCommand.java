@@ -1,21 +1,10 @@
 package io.raftwood.redis;
 
-import io.raftwood.level.FeatureLevel;
-
 /** A parsed Redis command. Immutable; created by {@code CommandTable}. */
 public sealed interface RedisCommand
     permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand, InDatabase {
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;
-
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that support Redis commands. */
-  int LEVEL = FeatureLevel.REDIS_STRINGS;
-
-  /** The feature level of groups that also support Redis transactions. */
-  int TRANSACTION_LEVEL = FeatureLevel.REDIS_OBJECTS;
-
-  /** The level from which every empty range of ranks removes nothing, instead of being refused. */
-  int RANGES_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Whether the command may change data, which not every user may do. */
   boolean writes();

@@ -1,6 +1,6 @@
 package io.raftwood.redis;
 
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 
 /**
  * The version of Redis that clients and scripts are told. Libraries choose their commands by it.
@@ -19,7 +19,7 @@ public enum RedisVersion {
 
   /** The version whose commands a feature level allows. */
   public static RedisVersion at(int level) {
-    return level < FeatureLevel.RELEASE_1_1 ? V7_0 : V7_4;
+    return Feature.NEWER_COMMANDS.isEnabledAt(level) ? V7_4 : V7_0;
   }
 
   public String text() {

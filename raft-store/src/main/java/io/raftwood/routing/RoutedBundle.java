@@ -2,6 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
@@ -281,7 +282,7 @@ final class RoutedBundle implements Bundle {
     }
     return keys.get()
         .lend(
-            RetryKey.PLAIN_LEVEL,
+            Feature.PLAIN_RETRIES.level(),
             key -> {
               options.origins().accept(RetryKey.origin(key));
               return router.write(first.owner(), command.withKey(key), options);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
@@ -54,7 +55,7 @@ abstract class DyingLeaderFixture {
       new RequestRouter(
           network, group -> Optional.empty(), network, timer, PATIENCE, SILENCE, query -> true);
   InMemoryRedis group = new InMemoryRedis();
-  int level = RetryKey.PLAIN_LEVEL;
+  int level = Feature.PLAIN_RETRIES.level();
   final RetryKeys keys = new RetryKeys(() -> level);
   final RedisStore store =
       new ReplicatedRedisStore(new KeyedWrites(router, keys), group, any -> false);

@@ -7,6 +7,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Event;
 import io.raftwood.change.Message;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.RetryKey;
@@ -41,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Writes of Redis clients at a node whose leader applies them and dies before it answers. */
 class RedisFailoverTest extends DyingLeaderFixture {
   @ParameterizedTest
-  @ValueSource(ints = {RetryKey.LEVEL, RetryKey.PLAIN_LEVEL})
+  @ValueSource(ints = {FeatureLevel.RELEASE_1_0, FeatureLevel.RELEASE_1_1})
   void aTransactionIsAppliedOnceAndGetsItsReply(int clusterLevel) {
     level = clusterLevel;
     List<Event> events = new ArrayList<>();
@@ -66,7 +68,7 @@ class RedisFailoverTest extends DyingLeaderFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {RetryKey.LEVEL, RetryKey.PLAIN_LEVEL})
+  @ValueSource(ints = {FeatureLevel.RELEASE_1_0, FeatureLevel.RELEASE_1_1})
   void pipelinedScriptsAreAppliedOnceAndInOrder(int clusterLevel) {
     level = clusterLevel;
     assertThat(pipeline(SCRIPT, SCRIPT, SCRIPT))
@@ -166,15 +168,15 @@ class RedisFailoverTest extends DyingLeaderFixture {
 
   @Test
   void aGroupThatLagsBehindTheClustersLevelAppliesOneCopy() {
-    group = new InMemoryRedis(RetryKey.LEVEL);
+    group = new InMemoryRedis(Feature.TRANSACTION_RETRIES.level());
     assertThat(values(pipeline(INCR, INCR))).containsExactly(number(1), number(2));
     ask(INCR);
-    group.apply(new KernelCommand.RaiseLevel(RetryKey.PLAIN_LEVEL).toCommand());
+    group.apply(new KernelCommand.RaiseLevel(Feature.PLAIN_RETRIES.level()).toCommand());
     group.apply(sent(2));
     assertThat(group.call("INCR", "n")).isEqualTo(number(4));
     LevelGate gate = new LevelGate("data-0", List.of(new RedisMachine()));
     assertThat(List.of(sent(0), sent(2)))
-        .allMatch(command -> gate.refusal(command, RetryKey.LEVEL).isEmpty());
+        .allMatch(command -> gate.refusal(command, Feature.TRANSACTION_RETRIES.level()).isEmpty());
   }
 
   @Test
@@ -215,7 +217,7 @@ class RedisFailoverTest extends DyingLeaderFixture {
   void aLateCopyOfACrowdedWriteIsNotApplied() {
     ask(INCR);
     Command write = sent(0).withKey(Optional.of(new RetryKey(WRITER, 1).encode()));
-    group = new InMemoryRedis(RetryKey.PLAIN_LEVEL, new Crowding());
+    group = new InMemoryRedis(Feature.PLAIN_RETRIES.level(), new Crowding());
     Command crowding = Command.of(Crowding.FAMILY, Bytes.EMPTY);
     Bytes results = group.apply(BundleCodec.ofCommands(List.of(crowding, write)));
 
@@ -226,7 +228,7 @@ class RedisFailoverTest extends DyingLeaderFixture {
 
   @Test
   void onOtherFamiliesAKeyOfThatFormIsAnOrdinaryOne() {
-    group = new InMemoryRedis(RetryKey.PLAIN_LEVEL, new Crowding());
+    group = new InMemoryRedis(Feature.PLAIN_RETRIES.level(), new Crowding());
     for (int sequence : List.of(2, 1)) {
       Optional<Bytes> key = Optional.of(new RetryKey(WRITER, sequence).encode());
       assertThat(group.apply(new Command(Crowding.FAMILY, key, Bytes.EMPTY)))
@@ -237,7 +239,7 @@ class RedisFailoverTest extends DyingLeaderFixture {
 
   @Test
   void atLevel6APipelineWithAPlainWriteIsNotSentAgain() {
-    level = RetryKey.LEVEL;
+    level = Feature.TRANSACTION_RETRIES.level();
     pipeline(SCRIPT, INCR).forEach(RedisFailoverTest::assertUnknown);
     assertThat(network.asked).containsExactly("node1");
   }
@@ -315,25 +317,26 @@ class RedisFailoverTest extends DyingLeaderFixture {
 
   @Test
   void atLevel6APlainWriteStoresNoResult() {
-    level = RetryKey.LEVEL;
+    level = Feature.TRANSACTION_RETRIES.level();
     assertUnknown(store.execute(command("set", "k", "v"), options(Optional.empty())));
     assertThat(resultAndExpiryRows()).isZero();
   }
 
   @Test
   void belowTheLevelATransactionHasNoKey() {
-    level = RetryKey.LEVEL - 1;
+    level = Feature.TRANSACTION_RETRIES.level() - 1;
     assertUnknown(store.execute(multi(INCR), options(Optional.empty())));
     assertThat(sent(0).idempotencyKey()).isEmpty();
   }
 
   @Test
   void aGroupThatIsRaisedBetweenTwoCopiesAppliesOne() {
-    group = new InMemoryRedis(RetryKey.LEVEL - 1);
+    group = new InMemoryRedis(Feature.TRANSACTION_RETRIES.level() - 1);
     network.replies(
         "node2",
         request -> {
-          group.apply(new KernelCommand.RaiseLevel(RetryKey.LEVEL).toCommand());
+          group.apply(
+              new KernelCommand.RaiseLevel(Feature.TRANSACTION_RETRIES.level()).toCommand());
           return applyLatest();
         });
     assertThat(ask(multi(INCR))).isEqualTo(new RedisReply.Array(List.of(number(1))));

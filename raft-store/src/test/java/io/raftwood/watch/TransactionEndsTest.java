@@ -3,12 +3,12 @@ package io.raftwood.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +35,16 @@ class TransactionEndsTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "1, 1000", "4, 1", "4, 1000"})
   void theLastChangeThatTheFilterTakesEndsATransaction(int node, int pageBytes) {
-    transact(Change.MORE_LEVEL, "a1", "b", "a2", "a3", "b");
+    transact(Feature.CHANGE_MARKS.level(), "a1", "b", "a2", "a3", "b");
     nodes.put("a4", "a5");
-    transact(Change.MORE_LEVEL, "b", "a6", "a7");
+    transact(Feature.CHANGE_MARKS.level(), "b", "a6", "a7");
 
     assertThat(read(node, pageBytes)).containsExactly("a1+", "a2+", "a3", "a4", "a5", "a6+", "a7");
   }
 
   @Test
   void nothingIsMarkedWhileOlderNodesMayAsk() {
-    transact(Change.MORE_LEVEL - 1, "a1", "a2");
+    transact(Feature.CHANGE_MARKS.level() - 1, "a1", "a2");
 
     assertThat(read(4, 1000)).containsExactly("a1", "a2");
   }
@@ -52,7 +52,7 @@ class TransactionEndsTest {
   @Test
   void aCopyOfARingShowsNoPartOfATransaction() {
     nodes.put("a1");
-    transact(Change.MORE_LEVEL, "a2", "a3");
+    transact(Feature.CHANGE_MARKS.level(), "a2", "a3");
     RemoteChanges others =
         new RemoteChanges(
             History.RECORDS,

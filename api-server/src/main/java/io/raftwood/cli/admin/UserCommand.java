@@ -12,7 +12,7 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -223,11 +223,11 @@ public final class UserCommand extends CommandGroup {
           "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
     }
     int level = JSON.parseObject(calls.ask("GET", "/admin/level", NO_BODY)).getIntValue("level");
-    if (level < FeatureLevel.RELEASE_1_1) {
+    if (!Feature.CONFINED_USERS.isEnabledAt(level)) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           "--databases needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-              .formatted(FeatureLevel.RELEASE_1_1, level));
+              .formatted(Feature.CONFINED_USERS.level(), level));
     }
     return "&databases=" + databases.get();
   }

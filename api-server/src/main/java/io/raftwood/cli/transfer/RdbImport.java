@@ -6,6 +6,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.rdb.RdbElement;
 import io.raftwood.redis.rdb.RdbKey;
@@ -170,10 +171,10 @@ final class RdbImport {
     private void add(RdbElement read) {
       RdbElement element =
           new RdbElement(read.name(), read.value(), expiries.applyAsLong(read.expiryMillis()));
-      if (element.expiryMillis() != 0 && !target.has(KvLimits.FIELD_EXPIRY_LEVEL)) {
+      if (element.expiryMillis() != 0 && !target.has(Feature.FIELD_EXPIRY.level())) {
         refusal =
             Optional.of(
-                "a hash with expiring fields needs feature level " + KvLimits.FIELD_EXPIRY_LEVEL);
+                "a hash with expiring fields needs feature level " + Feature.FIELD_EXPIRY.level());
       }
       if (refusal.isPresent() || !element.isLiveAt(System.currentTimeMillis())) {
         return;

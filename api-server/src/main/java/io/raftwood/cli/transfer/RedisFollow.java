@@ -19,7 +19,7 @@ import io.raftwood.cli.follow.HeldExpiry;
 import io.raftwood.cli.follow.StreamPosition;
 import io.raftwood.cli.text.ProgressLine;
 import io.raftwood.cli.transfer.FollowState.Phase;
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import java.io.IOException;
 import java.io.InputStream;
@@ -205,11 +205,11 @@ final class RedisFollow {
   }
 
   private void begin() throws IOException {
-    if (!new TargetKeys(session).has(KvLimits.FIELD_EXPIRY_LEVEL)) {
+    if (!new TargetKeys(session).has(Feature.FIELD_EXPIRY.level())) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           "--follow needs feature level "
-              + KvLimits.FIELD_EXPIRY_LEVEL
+              + Feature.FIELD_EXPIRY.level()
               + "; 'raftwood admin level' says what is missing");
     }
     scope.databases().values().forEach(this::requireEmpty);

@@ -11,6 +11,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
@@ -407,10 +408,10 @@ final class RedisReads {
     if (expiries.containsValue(ABSENT)) {
       return Optional.empty();
     }
-    if (!expiries.isEmpty() && !hasLevel.test(KvLimits.FIELD_EXPIRY_LEVEL)) {
+    if (!expiries.isEmpty() && !hasLevel.test(Feature.FIELD_EXPIRY.level())) {
       position.leftOut(
           piece.key().name(),
-          "a hash with expiring fields needs feature level " + KvLimits.FIELD_EXPIRY_LEVEL);
+          "a hash with expiring fields needs feature level " + Feature.FIELD_EXPIRY.level());
       return Optional.empty();
     }
     return Optional.of(

@@ -9,7 +9,7 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ final class TargetKeys {
 
   /** Whether the cluster has the feature level {@code needed}; that of objects is assumed. */
   boolean has(int needed) {
-    return needed <= KvLimits.OBJECT_LEVEL || level() >= needed;
+    return needed <= Feature.OBJECTS.level() || level() >= needed;
   }
 
   private int level() {
@@ -48,12 +48,12 @@ final class TargetKeys {
   /** Checks the feature level: older builds ignore {@code db}, and would remove keys of db 0. */
   void requireDatabases() {
     int level = level();
-    if (level < KvLimits.DATABASE_LEVEL) {
+    if (!Feature.DATABASES.isEnabledAt(level)) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           ("nothing was imported: databases other than 0 need feature level %d, the cluster has %d;"
                   + " 'raftwood admin level' says what is missing")
-              .formatted(KvLimits.DATABASE_LEVEL, level));
+              .formatted(Feature.DATABASES.level(), level));
     }
   }
 

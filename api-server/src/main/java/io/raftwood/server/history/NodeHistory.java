@@ -8,6 +8,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
@@ -81,7 +82,7 @@ public final class NodeHistory {
       Daemons.start("metrics-sample", () -> sample(step, elections));
     }
     // A second into the step, the others have taken their samples.
-    if (step != fetched && now > step && level() >= SampleExchange.LEVEL) {
+    if (step != fetched && now > step && Feature.SAMPLE_EXCHANGE.isEnabledAt(level())) {
       fetched = step;
       cluster.map().ifPresent(exchange::fetch);
     }

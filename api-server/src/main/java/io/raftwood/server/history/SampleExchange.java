@@ -9,7 +9,6 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
@@ -27,9 +26,6 @@ import java.util.function.Supplier;
  * method blocks.
  */
 final class SampleExchange implements PeerService {
-  /** The feature level from which the message is sent. */
-  static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** Less than a step, so that one request at most is in flight to a peer. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 

@@ -2,6 +2,7 @@ package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.report.CopyReports;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
@@ -26,7 +27,7 @@ record CopyReportSender(
             .toList();
     reports.accept(self, copies);
     int level = replicas.replica(ClusterMap.META_GROUP).map(JRaftGroup::level).orElse(0);
-    if (!copies.isEmpty() && level >= CopyReports.LEVEL) {
+    if (!copies.isEmpty() && Feature.COPY_REPORTS.isEnabledAt(level)) {
       Bytes message = CopyReports.message(self, copies);
       for (NodeAddress other : others) {
         var unused = transport.call(other, PeerMessageKind.COPY_REPORT, message, TIMEOUT);

@@ -8,10 +8,10 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.kv.machine.RuleCheck;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
@@ -88,19 +88,21 @@ public final class RuleDriver {
     RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
     decided |= change.version() > 0 && !change.isInProgress();
     // After a crash the map can be older than the rule, and would separate tagged keys.
-    boolean replaying = levels.level() < Ownership.LEVEL && levels.likelyLevel() >= Ownership.LEVEL;
+    boolean replaying =
+        !Feature.SPLITS.isEnabledAt(levels.level())
+            && Feature.SPLITS.isEnabledAt(levels.likelyLevel());
     cluster.expectRule(!decided && (replaying || wantsTags()));
   }
 
   private boolean wantsTags() {
-    return !strict && levels.hasJustFounded(Ownership.LEVEL);
+    return !strict && levels.hasJustFounded(Feature.SPLITS.level());
   }
 
   private void tick() {
     expect();
     ClusterMap map = cluster.map().orElseThrow();
     RuleChange change = map.sharding().ruleChange();
-    if (change.version() == 0 && wantsTags() && levels.level() >= Ownership.LEVEL) {
+    if (change.version() == 0 && wantsTags() && Feature.SPLITS.isEnabledAt(levels.level())) {
       once("default", () -> tell(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true)));
     }
     for (GroupRecord group : map.dataGroups()) {

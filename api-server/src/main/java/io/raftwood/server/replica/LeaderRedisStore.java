@@ -2,11 +2,11 @@ package io.raftwood.server.replica;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
@@ -52,7 +52,7 @@ public record LeaderRedisStore(
         database,
         keys,
         (state, own) ->
-            own.size() == keys.size() && state.level() >= GenericCommand.FIRST_LEVEL
+            own.size() == keys.size() && Feature.GENERIC_COMMANDS.isEnabledAt(state.level())
                 ? Optional.of(RedisMachine.readBriefly(state, database, read))
                 : Optional.empty());
   }

@@ -5,6 +5,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaGroupAccess;
@@ -65,7 +66,7 @@ public final class SplitDriver {
     ClusterMap map = cluster.map().orElseThrow();
     for (JRaftGroup replica : replicas.replicas()) {
       if (replica.leads()
-          && replica.level() >= Ownership.LEVEL
+          && Feature.SPLITS.isEnabledAt(replica.level())
           && !busy.contains(replica.group())) {
         try {
           drive(map, replica);

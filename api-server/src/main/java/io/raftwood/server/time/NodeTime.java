@@ -7,13 +7,13 @@ import io.raftwood.admin.TimeAdmin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
-import io.raftwood.raft.entry.KernelCommand.StepTime;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -135,11 +135,11 @@ public final class NodeTime implements TimeAdmin {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    if (meta.get().level() < StepTime.LEVEL) {
+    if (!Feature.TIME_STEPS.isEnabledAt(meta.get().level())) {
       return CompletableFuture.failedFuture(
           new LevelTooLowException(
               "needs feature level %d; 'raftwood admin level' says what is missing"
-                  .formatted(StepTime.LEVEL)));
+                  .formatted(Feature.TIME_STEPS.level())));
     }
     List<CompletableFuture<GroupTime>> replies =
         map.get().begunGroups().stream().map(group -> ask(map.get(), group, step)).toList();

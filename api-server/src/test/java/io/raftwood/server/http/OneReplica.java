@@ -5,6 +5,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -50,7 +51,7 @@ final class OneReplica implements GroupClient, Transactions {
 
   /** At the level of transactions. */
   OneReplica() {
-    apply(new KernelCommand.RaiseLevel(Transaction.LEVEL).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
   }
 
   /** Goes on to a higher feature level. */

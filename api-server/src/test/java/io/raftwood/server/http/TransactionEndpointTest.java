@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.Ttl;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
@@ -154,7 +153,7 @@ class TransactionEndpointTest {
 
   @Test
   void anObjectOfRedisExistsButHasNeitherVersionNorValue() throws IOException {
-    replica.raise(KvLimits.OBJECT_GUARD_LEVEL);
+    replica.raise(Feature.OBJECT_GUARDS.level());
     replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("a"), List.of(Bytes.utf8("m"))));
     for (String unmet :
         List.of(
@@ -179,7 +178,7 @@ class TransactionEndpointTest {
 
   @Test
   void belowItsLevelAConditionSeesNoObjectAsOnOlderReplicas() throws IOException {
-    replica.raise(KvLimits.OBJECT_GUARD_LEVEL - 1);
+    replica.raise(Feature.OBJECT_GUARDS.level() - 1);
     replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("a"), List.of(Bytes.utf8("m"))));
     assertThat(
             responses("{\"if-not\":\"exist\",\"key\":\"a\"}", "{\"then\":\"get\",\"key\":\"a\"}"))
@@ -190,7 +189,7 @@ class TransactionEndpointTest {
 
   @Test
   void aLineKeepsAnExpiryOrGivesALongOne() throws IOException {
-    replica.raise(Ttl.LEVEL);
+    replica.raise(Feature.TTL_RULES.level());
     responses(
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"1\",\"expires-in\":7776000}",
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"\",\"allow-empty\":true,\"keep-ttl\":true}");

@@ -3,6 +3,7 @@ package io.raftwood.cache.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.WritePosition;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.storage.StorageBatch;
@@ -30,7 +31,8 @@ final class CacheState {
   CacheState(ApplyContext context) {
     this.batch = context.batch();
     this.budget =
-        Optional.of(context.budget()).filter(any -> context.level() >= EntryBudget.LOOKUP_LEVEL);
+        Optional.of(context.budget())
+            .filter(any -> Feature.LOOKUP_BUDGET.isEnabledAt(context.level()));
     this.reports = new CacheReports(context);
     this.revision = context.revision();
     this.clockMillis = context.clockMillis();

@@ -40,8 +40,8 @@ import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,6 @@ import java.util.Set;
 
 /** Encodes the meta group's commands, as specified in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
-  private static final int CERTIFICATES_LEVEL = FeatureLevel.REDIS_STRINGS;
   private static final int REVOKE_CERTIFICATES = 28;
   private static final int PUT_CONFINED_USER = 29;
   private static final int CONFINE_USER = 30;
@@ -217,12 +216,12 @@ public final class ClusterCommandCodec {
   public static int level(Bytes command) {
     int tag = command.length() > 1 ? command.at(1) : 0;
     if (tag >= CHANGE_SPLIT) {
-      return tag == SET_PINS ? SlotRule.PINS_LEVEL : Ownership.LEVEL;
+      return tag == SET_PINS ? Feature.PINS.level() : Feature.SPLITS.level();
     }
     if (tag == PUT_CONFINED_USER || tag == CONFINE_USER) {
-      return FeatureLevel.RELEASE_1_1;
+      return Feature.CONFINED_USERS.level();
     }
-    return tag == REVOKE_CERTIFICATES ? CERTIFICATES_LEVEL : FeatureLevel.FIRST;
+    return tag == REVOKE_CERTIFICATES ? Feature.CERTIFICATE_REVOCATION.level() : FeatureLevel.FIRST;
   }
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {

@@ -1,6 +1,6 @@
 package io.raftwood.cluster.growth;
 
-import io.raftwood.raft.SlotRule;
+import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public record GrowthAdvice(Survey survey) {
     if (survey.nodes().values().stream().anyMatch(node -> !node.crossings().isEmpty())) {
       return "Give such keys a common hash tag ('raftwood admin hash-tags'), or raise the feature"
           + " level to "
-          + SlotRule.PINS_LEVEL
+          + Feature.PINS.level()
           + ", from which databases 1 to 15 can be pinned";
     }
     if (request.databases().equals(List.of(0))) {

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.growth.SplitGuard;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.CutCounts;
@@ -29,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 /** Stores the {@link SplitGuard} in the meta group, with a row for each kind of request. */
 public final class GuardMachine implements Machine {
   public static final int FAMILY = 10;
-  public static final int LEVEL = FeatureLevel.RELEASE_1_1;
 
   /** The most kinds in one {@link #report}, which then has at most about 200 KiB. */
   public static final int REPORT_KINDS_MAX = 16;
@@ -77,12 +76,12 @@ public final class GuardMachine implements Machine {
 
   @Override
   public int commandLevel(Bytes command) {
-    return LEVEL;
+    return Feature.SPLIT_GUARD.level();
   }
 
   @Override
   public int queryLevel(Bytes query) {
-    return LEVEL;
+    return Feature.SPLIT_GUARD.level();
   }
 
   /** The rows are bounded, and full disks are a reason to grow. */
@@ -104,7 +103,8 @@ public final class GuardMachine implements Machine {
 
   @Override
   public void raised(ApplyContext context, int before) {
-    if (before < LEVEL && context.level() >= LEVEL) {
+    if (!Feature.SPLIT_GUARD.isEnabledAt(before)
+        && Feature.SPLIT_GUARD.isEnabledAt(context.level())) {
       context.batch().put(START_KEY, START.encode(context.clockMillis()));
     }
   }

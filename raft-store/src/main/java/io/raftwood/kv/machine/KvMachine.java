@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
@@ -12,6 +11,7 @@ import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -120,7 +120,7 @@ public final class KvMachine implements TransactionalMachine {
 
   /** Whether {@code query} asks for a key whose name an object has. */
   private static boolean isOfObject(QueryContext context, Bytes query) {
-    return context.level() >= KvLimits.OBJECT_GUARD_LEVEL
+    return Feature.OBJECT_GUARDS.isEnabledAt(context.level())
         && KvQueryCodec.keyOf(query).flatMap(key -> FoundObject.find(context, key)).isPresent();
   }
 

@@ -26,6 +26,7 @@ import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
@@ -47,7 +48,6 @@ import java.util.Optional;
  * Records that have expired are passed on like others: the restoring group applies its own clock.
  */
 public final class RecordArchive implements Archive {
-
   /** Begins a cursor of {@link #pageAsStored} that is past the records by name; no key space. */
   private static final Bytes AFTER_NAMES = Bytes.of(0xff);
 
@@ -226,7 +226,7 @@ public final class RecordArchive implements Archive {
         ElementItem.isOne(item)
             ? ElementItem.decode(item).level()
             : RecordItem.decode(item).level();
-    return whole.database() == 0 ? level : Math.max(level, KvLimits.DATABASE_LEVEL);
+    return whole.database() == 0 ? level : Math.max(level, Feature.DATABASES.level());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
@@ -12,6 +11,7 @@ import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.machine.QueryContext;
 import java.util.Optional;
@@ -43,7 +43,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   /** {@code result} with the time that {@code row} has left, if the feature level allows that. */
   private KvResult timed(RecordRow row, KvResult result) {
-    return row.expiryMillis() == 0 || context.level() < KvLimits.TIME_LEFT_LEVEL
+    return row.expiryMillis() == 0 || !Feature.TIME_LEFT.isEnabledAt(context.level())
         ? result
         : new KvResult.Expiring(context.clock().millisLeft(row.expiryMillis()), result);
   }

@@ -22,6 +22,7 @@ import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -35,7 +36,6 @@ import java.util.OptionalLong;
  * @param expired is run for each expired key or object that is purged
  */
 record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
-
   /** Scatters revisions (Fibonacci hashing): a steady load adds the same number between purges. */
   private static final long TURN_FACTOR = 0x9e3779b97f4a7c15L;
 
@@ -159,7 +159,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
 
   /** The databases other than 0 that have something to purge. */
   private List<Integer> dueDatabases() {
-    if (context.level() < KvLimits.DATABASE_LEVEL) {
+    if (!Feature.DATABASES.isEnabledAt(context.level())) {
       return List.of();
     }
     return Databases.used(context.batch()).stream()

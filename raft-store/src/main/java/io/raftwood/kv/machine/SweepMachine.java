@@ -8,10 +8,10 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.SweepRow;
 import io.raftwood.kv.row.SweepRow.Phase;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
@@ -121,7 +121,7 @@ public final class SweepMachine implements Machine {
 
   @Override
   public int commandLevel(Bytes command) {
-    return Ownership.LEVEL;
+    return Feature.SPLITS.level();
   }
 
   @Override
@@ -138,7 +138,7 @@ public final class SweepMachine implements Machine {
   @Override
   public int queryLevel(Bytes query) {
     return query.equals(DatabaseSize.QUERY.payload()) || RuleCheck.LAYOUT.decode(query).isForTags()
-        ? SlotRule.PINS_LEVEL
-        : Ownership.LEVEL;
+        ? Feature.PINS.level()
+        : Feature.SPLITS.level();
   }
 }

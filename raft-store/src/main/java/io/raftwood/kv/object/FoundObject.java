@@ -1,9 +1,9 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
@@ -46,7 +46,7 @@ public final class FoundObject {
 
   /** The object called {@code name}, unless it is absent or has expired. */
   public static Optional<FoundObject> find(QueryContext context, Bytes name) {
-    if (context.level() < KvLimits.OBJECT_LEVEL) {
+    if (!Feature.OBJECTS.isEnabledAt(context.level())) {
       return Optional.empty();
     }
     return ObjectRow.find(context.view(), name)

@@ -3,8 +3,8 @@ package io.raftwood.kv.object;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.level.Feature;
 
 /**
  * What the head of a hash says about the order and the expiries of its fields.
@@ -20,7 +20,7 @@ record HashDetail(long nextSerial, long expiring, long earliest, long latest) {
 
   /** The detail of an object that is created at {@code level}. */
   static Bytes initial(ObjectType type, int level) {
-    return type == ObjectType.HASH && level >= KvLimits.SMALL_ORDER_LEVEL ? NEW : Bytes.EMPTY;
+    return type == ObjectType.HASH && Feature.SMALL_ORDER.isEnabledAt(level) ? NEW : Bytes.EMPTY;
   }
 
   /** An object of another type reads like a hash without order and expiries. */

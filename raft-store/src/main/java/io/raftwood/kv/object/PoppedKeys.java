@@ -2,7 +2,7 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.storage.KeyRange;
@@ -44,7 +44,8 @@ public record PoppedKeys(StorageBatch batch) {
 
   /** A client deletes or replaces {@code key}: nothing that was popped from it goes back. */
   public static void forget(ApplyContext context, Bytes key) {
-    if (context.level() >= KvLimits.SEQUENCE_LEVEL && context.batch().get(row(key)).isPresent()) {
+    if (Feature.SEQUENCES.isEnabledAt(context.level())
+        && context.batch().get(row(key)).isPresent()) {
       context.batch().delete(row(key));
     }
   }

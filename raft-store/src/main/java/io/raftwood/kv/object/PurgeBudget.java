@@ -1,6 +1,6 @@
 package io.raftwood.kv.object;
 
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 
 /** How many expired records, objects and fields one command may still remove. */
 public final class PurgeBudget {
@@ -13,7 +13,7 @@ public final class PurgeBudget {
   /** For up to {@code rows} removals in a group of feature level {@code level}. */
   public PurgeBudget(int rows, int level) {
     rowsLeft = rows;
-    bytesLeft = level < KvLimits.SHORT_PURGE_LEVEL ? Long.MAX_VALUE : BYTES_MAX;
+    bytesLeft = Feature.SHORT_PURGES.isEnabledAt(level) ? BYTES_MAX : Long.MAX_VALUE;
   }
 
   public boolean isLeft() {

@@ -12,7 +12,7 @@ import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
-import io.raftwood.raft.WorkAccount;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -59,9 +59,9 @@ public final class StoredObject {
     this.head = ObjectKeys.head(name);
     // Below that level, all replicas must charge a transaction one branch read per member.
     this.branches =
-        context.level() < WorkAccount.LEVEL
-            ? BranchBuffer.writeThrough()
-            : BranchBuffer.writeBack();
+        Feature.METERED_WORK.isEnabledAt(context.level())
+            ? BranchBuffer.writeBack()
+            : BranchBuffer.writeThrough();
     this.hash = new StoredHash(context, this, branches);
     this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
@@ -277,7 +277,7 @@ public final class StoredObject {
       return;
     }
     ObjectRow next = present.get().written(modRevision);
-    if (removals > 0 && context.level() >= Tombstones.LEVEL) {
+    if (removals > 0 && Feature.TOMBSTONE_BOUNDS.isEnabledAt(context.level())) {
       next = new ObjectCompaction(batch, context.budget()).after(next, removals);
     }
     removals = 0;

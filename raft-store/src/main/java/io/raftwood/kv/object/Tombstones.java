@@ -3,7 +3,6 @@ package io.raftwood.kv.object;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import java.util.Optional;
 
 /**
@@ -17,9 +16,6 @@ import java.util.Optional;
  * @param ceiling nor here or behind it; empty = unknown
  */
 record Tombstones(long removals, Bytes floor, Bytes ceiling) {
-  /** The feature level from which heads have this. */
-  static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** Nothing was removed. */
   static final Tombstones NONE = new Tombstones(0, Bytes.EMPTY, Bytes.EMPTY);
 

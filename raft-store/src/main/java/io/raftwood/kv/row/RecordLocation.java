@@ -1,28 +1,21 @@
 package io.raftwood.kv.row;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * Locates the row that holds a record. From {@link KvLimits#BY_NAME_LEVEL} on it is written in the
+ * Locates the row that holds a record. From {@link Feature#RECORDS_BY_NAME} on it is written in the
  * order of names, so that a page of names is one walk, and its row in the order of slots says no
  * more than that. What was written before has its record there until it is moved. Pure functions.
  */
 public final class RecordLocation {
   /** The row by slot of a record that is stored by name. */
   public static final Bytes BY_NAME = Bytes.EMPTY;
-
-  /**
-   * The feature level from which the row by slot of a record with a large value has its {@link
-   * RecordRow#summary}: RocksDB cannot read a part of a row.
-   */
-  static final int SUMMARY_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** A value of up to so many bytes costs about as much to read as its summary would. */
   public static final int SHORT_VALUE_BYTES = 4096;
@@ -36,15 +29,16 @@ public final class RecordLocation {
 
   /** The row by slot for a record that is written in the order of names. */
   static Bytes pointer(RecordRow row, int level) {
-    boolean summed = row.valueLength() > SHORT_VALUE_BYTES && level >= SUMMARY_LEVEL;
+    boolean summed =
+        row.valueLength() > SHORT_VALUE_BYTES && Feature.RECORD_SUMMARIES.isEnabledAt(level);
     return summed ? row.summary() : BY_NAME;
   }
 
   /** Like {@link #find}, but a large value may be missing. */
   public static Optional<RecordRow> findWithoutValue(QueryContext context, RecordId id) {
-    return context.level() < SUMMARY_LEVEL
-        ? find(context, id)
-        : context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row));
+    return Feature.RECORD_SUMMARIES.isEnabledAt(context.level())
+        ? context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row))
+        : find(context, id);
   }
 
   /** Like {@link #of}, but a large value may be missing. */
@@ -54,7 +48,7 @@ public final class RecordLocation {
 
   /** Whether a group at {@code level} writes records in the order of their names. */
   public static boolean isByName(int level) {
-    return level >= KvLimits.BY_NAME_LEVEL;
+    return Feature.RECORDS_BY_NAME.isEnabledAt(level);
   }
 
   /** The record at {@code key}, expired or not; none if it stands elsewhere. */

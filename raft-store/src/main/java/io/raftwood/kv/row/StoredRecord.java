@@ -13,6 +13,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageException;
@@ -46,7 +47,7 @@ public final class StoredRecord {
 
   /** Like the constructor, but a large value may be left unread. */
   public static StoredRecord withoutValue(ApplyContext context, RecordId id) {
-    return new StoredRecord(context, id, context.level() >= RecordLocation.SUMMARY_LEVEL);
+    return new StoredRecord(context, id, Feature.RECORD_SUMMARIES.isEnabledAt(context.level()));
   }
 
   private StoredRecord(ApplyContext context, RecordId id, boolean bySummary) {

@@ -16,14 +16,13 @@ import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.GrowthPlanner;
 import io.raftwood.cluster.growth.PinPlan;
 import io.raftwood.cluster.growth.Survey;
-import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
 import java.util.Collections;
@@ -130,7 +129,7 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
         : CompletableFuture.failedFuture(
             new PlanRefusedException(
                 "the split guard is stored from feature level "
-                    + GuardMachine.LEVEL
+                    + Feature.SPLIT_GUARD.level()
                     + " on: upgrade all nodes, then use admin level raise"));
   }
 
@@ -277,10 +276,10 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
         .thenApply(
             done -> {
               ClusterMap map = map();
-              if (surveyor.level().getAsInt() < Ownership.LEVEL) {
+              if (!Feature.SPLITS.isEnabledAt(surveyor.level().getAsInt())) {
                 throw new PlanRefusedException(
                     "splitting a group needs feature level "
-                        + Ownership.LEVEL
+                        + Feature.SPLITS.level()
                         + ": upgrade all nodes, then use admin level raise");
               }
               return map;

@@ -3,6 +3,7 @@ package io.raftwood.membership.placement;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.machine.GuardMachine;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.CutCounts;
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Moves this node's {@link Crossings} into the meta group's split guard, and reads that. Below
- * {@link GuardMachine#LEVEL} they stay where they are. Thread-safe; nothing blocks.
+ * {@link Feature#SPLIT_GUARD} they stay where they are. Thread-safe; nothing blocks.
  */
 public final class GuardClient {
   /** How long counts may wait that forbid no further cut. */
@@ -48,7 +49,7 @@ public final class GuardClient {
   public synchronized void tick() {
     inFlight.removeIf(CompletableFuture::isDone);
     if (nanoClock.getAsLong() - renewedNanos >= PERIOD.toNanos()
-        && level.getAsInt() >= GuardMachine.LEVEL) {
+        && Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt())) {
       var unused = flush();
     } else if (inFlight.isEmpty()) {
       var unused = reportNews();
@@ -57,7 +58,7 @@ public final class GuardClient {
 
   /** Completes when the meta group knows all cuts that this node's requests forbid. */
   public synchronized CompletableFuture<Void> reportNews() {
-    if (crossings.hasNews() && level.getAsInt() >= GuardMachine.LEVEL) {
+    if (crossings.hasNews() && Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt())) {
       report();
     }
     return CompletableFuture.allOf(inFlight.toArray(CompletableFuture<?>[]::new));

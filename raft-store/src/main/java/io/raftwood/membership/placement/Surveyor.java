@@ -10,11 +10,10 @@ import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
-import io.raftwood.cluster.machine.GuardMachine;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ public record Surveyor(
   }
 
   CompletableFuture<Survey> survey(ClusterMap map, List<Integer> cuts) {
-    Set<String> asked = level.getAsInt() < Ownership.LEVEL ? Set.of() : groups.live(map);
+    Set<String> asked = Feature.SPLITS.isEnabledAt(level.getAsInt()) ? groups.live(map) : Set.of();
     boolean stored = storesGuard();
     CompletableFuture<SplitGuard> seen =
         stored ? currentGuard(map) : CompletableFuture.completedFuture(SplitGuard.EMPTY);
@@ -90,7 +89,7 @@ public record Surveyor(
 
   /** Whether the feature level lets the meta group store the split guard. */
   boolean storesGuard() {
-    return level.getAsInt() >= GuardMachine.LEVEL;
+    return Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt());
   }
 
   /** Has all live nodes store their counts in the split guard; tells whether all did. */

@@ -4,7 +4,6 @@ import io.raftwood.admin.Alarm;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterFields;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.CopyProgress;
 import java.time.Duration;
@@ -22,9 +21,6 @@ import java.util.function.LongSupplier;
  * while it has something to report. Thread-safe; no method blocks.
  */
 public final class CopyReports implements PeerService {
-  /** The feature level from which the message is sent. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** The time of three reports. */
   static final Duration MEMORY = Duration.ofMillis(1500);
 

@@ -3,6 +3,7 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Command;
@@ -322,7 +323,9 @@ public final class EntryApplier {
         throw new IllegalStateException(where + ": a result of " + result.length() + " bytes");
       }
       stored.remember(
-          command, result, level >= EntryBudget.LOOKUP_LEVEL && machine.get().isCrowded(result));
+          command,
+          result,
+          Feature.LOOKUP_BUDGET.isEnabledAt(level) && machine.get().isCrowded(result));
       return result;
     }
 

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
@@ -50,9 +51,6 @@ public final class ReplicaState implements AutoCloseable {
 
   /** A round also commits after this many bytes of events: published messages are in no row. */
   private static final int EVENT_BYTES_PER_COMMIT = 1 << 20;
-
-  /** The feature level from which tablets, and so snapshots, may have blob files. */
-  private static final int BLOB_LEVEL = FeatureLevel.RELEASE_1_0;
 
   private final String group;
   private final TabletStore store;
@@ -133,7 +131,7 @@ public final class ReplicaState implements AutoCloseable {
   private void publish(Tablet tablet) {
     comingOwnership = applier.ownership();
     view = new View(tablet, applier.position(), applier.level(), applier.ownership());
-    if (applier.level() >= BLOB_LEVEL) {
+    if (Feature.BLOB_FILES.isEnabledAt(applier.level())) {
       tablet.allowBlobFiles();
     }
   }

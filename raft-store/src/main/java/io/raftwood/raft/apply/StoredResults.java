@@ -1,6 +1,7 @@
 package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.RetryKey;
@@ -81,7 +82,7 @@ final class StoredResults {
   }
 
   void rememberUndone(Command command) {
-    if (level >= RetryKey.PLAIN_LEVEL && retryKey(command).isPresent()) {
+    if (Feature.PLAIN_RETRIES.isEnabledAt(level) && retryKey(command).isPresent()) {
       // Run again, it might succeed behind the commands that followed it.
       remember(command, Committed.UNDONE, false);
     }
@@ -99,7 +100,7 @@ final class StoredResults {
   private Optional<RetryKey> retryKey(Command command) {
     boolean counts =
         switch (command.family()) {
-          case Transaction.FAMILY -> level >= RetryKey.LEVEL;
+          case Transaction.FAMILY -> Feature.TRANSACTION_RETRIES.isEnabledAt(level);
           case BundleCodec.FAMILY -> true;
           default -> machines.find(command.family()).filter(Machine::takesRetryKeys).isPresent();
         };

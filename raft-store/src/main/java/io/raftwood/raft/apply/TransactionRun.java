@@ -2,6 +2,7 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.Feature;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
@@ -112,7 +113,7 @@ final class TransactionRun {
 
   /** Meters only the conditions, which can read large values; result sizes bound the steps. */
   private TransactionResult runSmall(Transaction transaction, int bytesMax) {
-    if (level >= WorkAccount.LEVEL) {
+    if (Feature.METERED_WORK.isEnabledAt(level)) {
       seen = MeteredBatch.ofCommand(changes, WorkAccount.of(WorkAccount.COMMAND_MAX));
     }
     int unmet;
@@ -133,7 +134,9 @@ final class TransactionRun {
     if (!transaction.writes()) {
       return WorkAccount.of(Math.max(work, WorkAccount.READ_TRANSACTION_MAX), memory);
     }
-    return level < WorkAccount.LEVEL ? WorkAccount.legacy(work) : WorkAccount.of(work, memory);
+    return Feature.METERED_WORK.isEnabledAt(level)
+        ? WorkAccount.of(work, memory)
+        : WorkAccount.legacy(work);
   }
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {

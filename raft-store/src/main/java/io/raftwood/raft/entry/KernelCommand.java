@@ -119,8 +119,6 @@ public sealed interface KernelCommand {
    * @param lagMillis how far replicated time is behind the voters' wall clocks at most
    */
   record StepTime(long toMillis, long lagMillis) implements KernelCommand {
-    public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
     private static final int TAG = 4;
 
     public StepTime {

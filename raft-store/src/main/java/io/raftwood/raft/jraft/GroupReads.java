@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.Query;
@@ -10,7 +11,6 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.queue.LeaderLease;
@@ -161,7 +161,7 @@ final class GroupReads {
   }
 
   private OptionalLong clockForFollowers() {
-    return role.leaderTerm() >= 0 && state.level() >= ReadIndexClock.LEVEL
+    return role.leaderTerm() >= 0 && Feature.READ_INDEX_CLOCK.isEnabledAt(state.level())
         ? OptionalLong.of(time.getAsLong())
         : OptionalLong.empty();
   }

@@ -1,7 +1,6 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import java.util.HashSet;
 import java.util.Set;
@@ -13,9 +12,6 @@ import java.util.Set;
  * are refused too. Deterministic: equal on every replica. Not thread-safe.
  */
 public final class EntryBudget {
-  /** The feature level from which {@link #takeLookup} may be used. */
-  public static final int LOOKUP_LEVEL = FeatureLevel.RELEASE_1_0;
-
   private static final long BYTES_MAX = 32L << 20;
 
   /** Less than the smallest ring of events, which has to hold them until a node has read them. */

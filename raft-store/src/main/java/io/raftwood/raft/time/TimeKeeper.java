@@ -1,6 +1,7 @@
 package io.raftwood.raft.time;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.apply.TimeRow;
@@ -155,7 +156,7 @@ public final class TimeKeeper {
   }
 
   private boolean keepsTime() {
-    return stepMax.isPresent() && state.level() >= StepTime.LEVEL;
+    return stepMax.isPresent() && Feature.TIME_STEPS.isEnabledAt(state.level());
   }
 
   private CompletableFuture<TimeComparison> compareSettled() {
@@ -164,7 +165,8 @@ public final class TimeKeeper {
         ? now.settled.thenCompose(done -> compare(now))
         : CompletableFuture.failedFuture(
             new GroupUnavailableException(
-                "%s: no leader at feature level %d here".formatted(group, StepTime.LEVEL)));
+                "%s: no leader at feature level %d here"
+                    .formatted(group, Feature.TIME_STEPS.level())));
   }
 
   private CompletableFuture<TimeComparison> compare(Leadership asking) {

@@ -1,6 +1,7 @@
 package io.raftwood.raft.transaction;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
@@ -23,14 +24,8 @@ public record Transaction(
   /** The family of transactions; no machine has it. */
   public static final int FAMILY = 254;
 
-  /** The {@link FeatureLevel} of groups that have small transactions. */
-  public static final int LEVEL = FeatureLevel.TRANSACTIONS;
-
   /** Most conditions and steps of a small transaction, together. */
   public static final int PARTS_MAX = 512;
-
-  /** The {@link FeatureLevel} of groups that have large transactions too. */
-  private static final int LARGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** Most conditions and steps of a large transaction, together. */
   public static final int LARGE_PARTS_MAX = 100_000;
@@ -50,13 +45,13 @@ public record Transaction(
   /** The size class of a transaction. */
   public enum Size {
     /** A transaction whose result may be stored under an idempotency key. */
-    SMALL(LEVEL, PARTS_MAX),
+    SMALL(Feature.TRANSACTIONS.level(), PARTS_MAX),
     /**
      * A transaction with no idempotency key other than a {@link io.raftwood.raft.RetryKey}. If
      * read-only, it can be sent as a query. It is also undone if it exceeds the read or write
      * budget.
      */
-    LARGE(LARGE_LEVEL, LARGE_PARTS_MAX);
+    LARGE(Feature.LARGE_TRANSACTIONS.level(), LARGE_PARTS_MAX);
 
     private final int level;
     private final int partsMax;

@@ -2,6 +2,7 @@ package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.DatabaseKey;
@@ -13,7 +14,6 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -92,7 +92,8 @@ public record BlockingHost(
   Optional<RaftGroup> led(String group) {
     return replicas
         .find(group)
-        .filter(replica -> replica.leads() && replica.level() >= GenericCommand.FIRST_LEVEL);
+        .filter(
+            replica -> replica.leads() && Feature.GENERIC_COMMANDS.isEnabledAt(replica.level()));
   }
 
   /** Whether a replica here shows that {@code group} has reached the feature {@code level}. */

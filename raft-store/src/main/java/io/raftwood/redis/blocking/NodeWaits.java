@@ -1,5 +1,6 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.level.Feature;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
@@ -162,7 +163,7 @@ final class NodeWaits {
 
   private List<WaitMessage.Entry> takeUnsent() {
     List<WaitMessage.Entry> entries = new ArrayList<>();
-    boolean mayOrder = host.hasLevel(group, WaitMessage.ORDERED_LEVEL);
+    boolean mayOrder = host.hasLevel(group, Feature.ORDERED_WAITS.level());
     long bytes = 0;
     for (var each = unsent.values().iterator(); each.hasNext() && bytes < UPDATE_BYTES; ) {
       Wait wait = each.next();

@@ -2,16 +2,12 @@ package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.List;
 
 /** The messages of the kind {@code WAITS}; {@code docs/internals/formats} has their bytes. */
 sealed interface WaitMessage {
-  /** The feature level from which a wait may be {@linkplain Entry ordered}. */
-  int ORDERED_LEVEL = FeatureLevel.RELEASE_1_1;
-
   Layout<Long> ID = f -> f.varint(id -> id);
 
   /** The reply to {@link Wake} and {@link WhichStart}. */

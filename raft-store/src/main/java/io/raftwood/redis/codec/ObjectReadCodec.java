@@ -13,6 +13,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.ObjectRead;
@@ -63,13 +64,13 @@ final class ObjectReadCodec {
   /** The feature level of groups that read {@code query}, which is about objects. */
   static int level(Bytes query) {
     if (RedisFields.tagOf(query) != LIST_NAMES) {
-      return KvLimits.OBJECT_LEVEL;
+      return Feature.OBJECTS.level();
     }
     try {
       ObjectRead.ListNames names = (ObjectRead.ListNames) RedisReadCodec.decode(query);
-      return names.type().map(ObjectType::level).orElse(KvLimits.OBJECT_LEVEL);
+      return names.type().map(ObjectType::level).orElse(Feature.OBJECTS.level());
     } catch (MalformedBytesException e) {
-      return KvLimits.OBJECT_LEVEL;
+      return Feature.OBJECTS.level();
     }
   }
 

@@ -7,6 +7,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
@@ -104,7 +105,7 @@ public final class RedisReadCodec {
     boolean ofWatch =
         RedisFields.tagOf(bytes) == INSPECT
             && bytes.at(bytes.length() - 1) == Trait.REVISION.ordinal();
-    return ofWatch ? RedisCommand.TRANSACTION_LEVEL : RedisCommand.LEVEL;
+    return ofWatch ? Feature.LARGE_TRANSACTIONS.level() : Feature.REDIS_STRINGS.level();
   }
 
   private static RedisRead read(ByteReader reader, int tag) {

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
 import io.raftwood.kv.row.Databases;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Slot;
 import io.raftwood.redis.CommandFlag;
@@ -56,7 +56,7 @@ final class ListingCommands {
             (context, arguments) ->
                 new ListingCommands(context).run((RedisListing) parser.reader().apply(arguments)))
         .with(CommandFlag.ALL_KEYS, CommandFlag.ALLOWED_WHEN_FULL)
-        .since(FeatureLevel.RELEASE_1_1)
+        .since(Feature.NESTED_LISTINGS.level())
         .parsedBy(parser);
   }
 

@@ -1,7 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.SortedSetRead;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -46,7 +46,7 @@ final class NewerOptions {
   private NewerOptions() {}
 
   private static Option option(CommandSpec spec, Predicate<List<Bytes>> isUsed) {
-    return new Option(spec.since(FeatureLevel.RELEASE_1_1), isUsed);
+    return new Option(spec.since(Feature.NEWER_COMMANDS.level()), isUsed);
   }
 
   /** The entry for {@code arguments}, if they have a newer option that {@code level} allows. */

@@ -2,13 +2,12 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.change.Event;
 import io.raftwood.kv.ExpiryCounts;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.SlotSpan;
@@ -21,7 +20,6 @@ import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -135,9 +133,9 @@ public final class RedisMachine implements TransactionalMachine {
   private static RedisReply metered(
       ApplyContext context, Function<ApplyContext, RedisReply> write) {
     WorkAccount account =
-        context.level() < WorkAccount.LEVEL
-            ? WorkAccount.legacy(Long.MAX_VALUE)
-            : WorkAccount.of(WorkAccount.COMMAND_MAX);
+        Feature.METERED_WORK.isEnabledAt(context.level())
+            ? WorkAccount.of(WorkAccount.COMMAND_MAX)
+            : WorkAccount.legacy(Long.MAX_VALUE);
     Runnable undo = context.savepoint();
     try {
       return write.apply(context.with(MeteredBatch.ofCommand(context.batch(), account)));
@@ -193,7 +191,7 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private static int genericLevel(Bytes payload) {
-    return specOf(payload).map(CommandSpec::level).orElse(GenericCommand.FIRST_LEVEL);
+    return specOf(payload).map(CommandSpec::level).orElse(Feature.GENERIC_COMMANDS.level());
   }
 
   private static RedisReply reply(Supplier<RedisReply> work) {
@@ -230,24 +228,27 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public int commandLevel(Bytes command) {
     if (AllowanceCodec.isMarked(command)) {
-      return Math.max(GenericCommand.FIRST_LEVEL, commandLevel(AllowanceCodec.unmarked(command)));
+      return Math.max(
+          Feature.GENERIC_COMMANDS.level(), commandLevel(AllowanceCodec.unmarked(command)));
     }
     if (InvocationCodec.isInvocation(command)) {
       return genericLevel(command);
     }
     if (DatabaseCodec.isWrapped(command)) {
-      return KvLimits.DATABASE_LEVEL;
+      return Feature.DATABASES.level();
     }
     if (RedisWriteCodec.isFlush(command)) {
-      return Event.LEVEL;
+      return Feature.EVENTS.level();
     }
-    return RedisWriteCodec.isOfObjects(command) ? KvLimits.OBJECT_LEVEL : RedisCommand.LEVEL;
+    return RedisWriteCodec.isOfObjects(command)
+        ? Feature.OBJECTS.level()
+        : Feature.REDIS_STRINGS.level();
   }
 
   @Override
   public int queryLevel(Bytes query) {
     if (DatabaseCodec.isWrapped(query) || query.equals(DatabaseCodec.SIZES)) {
-      return KvLimits.DATABASE_LEVEL;
+      return Feature.DATABASES.level();
     }
     return InvocationCodec.isInvocation(query) ? genericLevel(query) : RedisReadCodec.level(query);
   }
@@ -304,7 +305,7 @@ public final class RedisMachine implements TransactionalMachine {
    * bytesEnough}. Empty if the group's feature level lacks the command.
    */
   public static List<RedisReply> get(QueryContext context, List<Bytes> keys, int bytesEnough) {
-    if (context.level() < RedisCommand.LEVEL) {
+    if (!Feature.REDIS_STRINGS.isEnabledAt(context.level())) {
       return List.of();
     }
     KeyReader reader = new KeyReader(context);

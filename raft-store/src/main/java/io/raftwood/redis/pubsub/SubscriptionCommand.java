@@ -3,7 +3,6 @@ package io.raftwood.redis.pubsub;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
-import io.raftwood.level.FeatureLevel;
 import java.util.List;
 
 /**
@@ -13,9 +12,6 @@ import java.util.List;
 public sealed interface SubscriptionCommand {
   /** The family of these commands. */
   int FAMILY = 8;
-
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that support these commands. */
-  int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** The channel of the internal messages. Their payload is the command, without its counts. */
   Bytes NOTICES = Bytes.utf8("subscriptions");

@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -25,7 +26,7 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
       return client.write(key, family, command, options);
     }
     return keys.lend(
-        plain ? RetryKey.PLAIN_LEVEL : RetryKey.LEVEL,
+        plain ? Feature.PLAIN_RETRIES.level() : Feature.TRANSACTION_RETRIES.level(),
         retryKey -> {
           options.origins().accept(RetryKey.origin(retryKey));
           return client.write(key, family, command, options.withKey(retryKey));

@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.level.LevelLimits;
 import java.util.function.IntPredicate;
@@ -38,6 +39,6 @@ public record StorePolicy(
   }
 
   private boolean isCarried() {
-    return level.getAsInt() >= FeatureLevel.RELEASE_1_1;
+    return Feature.WORK_MAX.isEnabledAt(level.getAsInt());
   }
 }

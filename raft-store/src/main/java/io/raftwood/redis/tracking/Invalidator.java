@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * Thread-safe; no method blocks.
  */
 public final class Invalidator {
-  /** The feature level from which clients can track keys. */
-  public static final int LEVEL = KeyEvent.ORIGIN_LEVEL;
-
   private final TrackingTable table;
   private final EventFeed events;
   private final KvGroups groups;

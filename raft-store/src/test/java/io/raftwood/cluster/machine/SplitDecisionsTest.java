@@ -14,9 +14,9 @@ import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DatabaseKey;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.OverlayBatch;
@@ -146,7 +146,7 @@ class SplitDecisionsTest {
   void aPinHoldsBackOnlyTheKeysThatChangeTheirGroup() {
     ClusterCommand pin = new ClusterCommand.SetPins(Map.of(3, 700), Set.of());
     assertThat(ClusterCommandCodec.level(ClusterCommandCodec.encode(pin)))
-        .isEqualTo(SlotRule.PINS_LEVEL);
+        .isEqualTo(Feature.PINS.level());
     apply(pin);
     apply(new ClusterCommand.RuleChecked(1, ""));
     assertThat(apply(pin)).isEqualTo(new ClusterResult.Accepted(map().epoch(), false));
@@ -218,7 +218,7 @@ class SplitDecisionsTest {
     return ClusterResultCodec.decode(
         new ClusterMachine()
             .apply(
-                new ApplyContext(rows, 1, 0, Ownership.LEVEL),
+                new ApplyContext(rows, 1, 0, Feature.SPLITS.level()),
                 ClusterCommandCodec.encode(command)));
   }
 

@@ -7,12 +7,12 @@ import io.raftwood.fixtures.KvModel;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.row.RecordMove;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -67,7 +67,7 @@ class KvMachineModelTest {
         batch = new OverlayBatch(store);
       }
       if (step == RAISED_AT) {
-        level = KvLimits.BY_NAME_LEVEL;
+        level = Feature.RECORDS_BY_NAME.level();
         machine.raised(context(), FeatureLevel.FIRST);
       }
       if (step % STEPS_PER_MOVE == 0) {
@@ -121,7 +121,7 @@ class KvMachineModelTest {
     KvResult expected = query.dispatch(model.at(revision, clock));
     assertThat(ask(query))
         .as("seed %d step %d %s", SEED, step, query)
-        .isEqualTo(level < KvLimits.TIME_LEFT_LEVEL ? expected : timed(query, expected));
+        .isEqualTo(Feature.TIME_LEFT.isEnabledAt(level) ? timed(query, expected) : expected);
     count(query, expected);
   }
 

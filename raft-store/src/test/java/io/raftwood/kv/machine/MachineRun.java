@@ -4,12 +4,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -26,7 +26,7 @@ public final class MachineRun {
   /** Raises the group to the level from which on records stand by name. */
   public void raise() {
     int before = level;
-    level = KvLimits.BY_NAME_LEVEL;
+    level = Feature.RECORDS_BY_NAME.level();
     StorageBatch batch = tablet.newBatch();
     machine.raised(new ApplyContext(batch, revision, clock, level), before);
     tablet.commit(batch);

@@ -15,10 +15,10 @@ import io.raftwood.fixtures.KvModel.Held;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.row.RecordMove;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.OverlayBatch;
@@ -56,7 +56,7 @@ class RecordChangesTest {
       Map<RecordId, Held> before = held();
       revision++;
       command.dispatch(model.at(revision, clock));
-      List<Change> changes = apply(command, step < STEPS / 2 ? 1 : KvLimits.BY_NAME_LEVEL);
+      List<Change> changes = apply(command, step < STEPS / 2 ? 1 : Feature.RECORDS_BY_NAME.level());
       assertThat(changes.stream().map(RecordChangesTest::anywhere))
           .as("step %d %s", step, command)
           .containsExactlyInAnyOrderElementsOf(expected(before));

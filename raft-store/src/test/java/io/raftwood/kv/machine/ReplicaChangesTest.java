@@ -13,6 +13,7 @@ import io.raftwood.fixtures.KvModel;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ReplicaState;
@@ -147,7 +148,7 @@ class ReplicaChangesTest {
                 put(KEY, "4")));
     Bytes raise =
         EntryCodec.encode(
-            CLOCK, List.of(new KernelCommand.RaiseLevel(Change.MORE_LEVEL).toCommand()));
+            CLOCK, List.of(new KernelCommand.RaiseLevel(Feature.CHANGE_MARKS.level()).toCommand()));
     try (Replica replica = new Replica(new InMemoryTablets())) {
       List<Bytes> log = List.of(level(), entry, raise, entry);
       replica.apply(log, 1, 2);
@@ -179,7 +180,7 @@ class ReplicaChangesTest {
 
   private static Bytes level() {
     return EntryCodec.encode(
-        CLOCK, List.of(new KernelCommand.RaiseLevel(Transaction.LEVEL).toCommand()));
+        CLOCK, List.of(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand()));
   }
 
   private static Command command(KvSteps steps) {

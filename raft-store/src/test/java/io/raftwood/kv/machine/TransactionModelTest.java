@@ -13,6 +13,7 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.EntryApplier;
@@ -54,7 +55,7 @@ class TransactionModelTest {
 
   @BeforeEach
   void raiseTheLevel() {
-    apply(new KernelCommand.RaiseLevel(Transaction.LEVEL).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
     KvCommand move = new KvCommand.MoveRecords(1);
     apply(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(move)));
   }
@@ -65,7 +66,8 @@ class TransactionModelTest {
       clock += random.nextInt(4) == 0 ? 1000L * random.nextInt(5) : 0;
       check(i);
       if (i % PER_RECOUNT == 0) {
-        new KvRecount(tablet, model, Transaction.LEVEL).check("seed " + SEED + " transaction " + i);
+        new KvRecount(tablet, model, Feature.TRANSACTIONS.level())
+            .check("seed " + SEED + " transaction " + i);
       }
     }
     assertThat(seen).as("%s", seen).containsOnlyKeys("Done", "Refused", "unmet");

@@ -11,6 +11,7 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.EntryApplier;
@@ -51,7 +52,7 @@ class TransactionTest {
 
   @BeforeEach
   void raiseTheLevel() {
-    apply(new KernelCommand.RaiseLevel(Transaction.LEVEL).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
   }
 
   @Test

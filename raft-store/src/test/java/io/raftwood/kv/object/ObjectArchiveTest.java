@@ -11,12 +11,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.SlotRule;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +180,7 @@ class ObjectArchiveTest {
         new ElementItem(ObjectType.HASH, NAME, 7, 9, 0x44, Bytes.utf8("f"), Bytes.utf8("v1"));
     assertThat(item.encode()).isEqualTo(golden);
     assertThat(ElementItem.decode(golden)).isEqualTo(item);
-    assertThat(archive.level(golden)).isEqualTo(KvLimits.OBJECT_LEVEL);
+    assertThat(archive.level(golden)).isEqualTo(Feature.OBJECTS.level());
     for (int length = 0; length < golden.length() - 2; length++) {
       Bytes cut = golden.slice(0, length);
       assertThatThrownBy(() -> ElementItem.decode(cut)).isInstanceOf(MalformedBytesException.class);

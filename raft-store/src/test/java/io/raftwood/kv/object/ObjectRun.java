@@ -4,11 +4,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
@@ -30,7 +30,7 @@ final class ObjectRun {
   <T> T apply(Function<ApplyContext, T> change) {
     revision++;
     StorageBatch batch = tablet.newBatch();
-    T result = change.apply(new ApplyContext(batch, revision, clock, KvLimits.OBJECT_LEVEL));
+    T result = change.apply(new ApplyContext(batch, revision, clock, Feature.OBJECTS.level()));
     tablet.commit(batch);
     return result;
   }
@@ -46,7 +46,7 @@ final class ObjectRun {
   }
 
   Optional<FoundObject> find(Bytes name) {
-    return FoundObject.find(new QueryContext(tablet, clock, KvLimits.OBJECT_LEVEL), name);
+    return FoundObject.find(new QueryContext(tablet, clock, Feature.OBJECTS.level()), name);
   }
 
   /** Writes a row as no command would. */

@@ -7,6 +7,7 @@ import io.raftwood.cluster.growth.SeenRequest;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.CutCounts;
@@ -32,7 +33,7 @@ class GuardClientTest implements GuardClient.Meta {
   private final GuardMachine machine = new GuardMachine();
   private final Crossings crossings = new Crossings(() -> RULE);
   private Duration now = Duration.ofDays(20_000).plusMinutes(59);
-  private int level = GuardMachine.LEVEL;
+  private int level = Feature.SPLIT_GUARD.level();
   private final GuardClient client =
       new GuardClient(crossings, this, () -> level, () -> now.toNanos());
   private boolean available = true;
@@ -105,7 +106,7 @@ class GuardClientTest implements GuardClient.Meta {
 
   @Test
   void itWarnsUntilItHasObservedAWholeWindow() {
-    apply(context -> machine.raised(context, GuardMachine.LEVEL - 1));
+    apply(context -> machine.raised(context, Feature.SPLIT_GUARD.level() - 1));
     now = now.plusDays(34);
     assertThat(guard().warning().orElseThrow()).contains("for 34 days");
     now = now.plusDays(1);

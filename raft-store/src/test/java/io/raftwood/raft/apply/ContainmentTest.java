@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
@@ -137,7 +138,9 @@ class ContainmentTest {
     Command keyed = command(THROWS).withKey(Optional.of(key.encode()));
     ReplicaState.Round round = replica().beginRound();
     round.apply(
-        1, 1, entry(List.of(new KernelCommand.RaiseLevel(RetryKey.PLAIN_LEVEL).toCommand())));
+        1,
+        1,
+        entry(List.of(new KernelCommand.RaiseLevel(Feature.PLAIN_RETRIES.level()).toCommand())));
     assertThat(round.apply(2, 1, entry(List.of(keyed, keyed))).results())
         .containsOnly(Committed.UNDONE);
     assertThat(told).hasSize(1);

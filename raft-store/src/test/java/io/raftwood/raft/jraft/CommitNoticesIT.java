@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.Event;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.entry.KernelCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +25,9 @@ class CommitNoticesIT {
       reachLastFounder(cluster);
       JRaftGroup leader = cluster.replica(cluster.awaitLeader());
       leader
-          .propose(new KernelCommand.RaiseLevel(Event.LEVEL).toCommand(), ReplicaCalls.deadline())
+          .propose(
+              new KernelCommand.RaiseLevel(Feature.EVENTS.level()).toCommand(),
+              ReplicaCalls.deadline())
           .join();
       ChangeRing events = leader.events().changes();
       for (long round = 1; round <= 20; round++) {

@@ -18,13 +18,13 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.object.FoundKey;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,12 +91,12 @@ class LeaseReadIT {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, settings)) {
       int leader = cluster.awaitLeader();
       int follower = (leader + 1) % 3;
-      raise(cluster, leader, ReadIndexClock.LEVEL - 1);
+      raise(cluster, leader, Feature.READ_INDEX_CLOCK.level() - 1);
       put(cluster, leader, "plain", "v");
       putFor(cluster, leader, "long", 3600).join();
       assertThat(linearizable(cluster, follower, "plain")).isEqualTo(ReadConsistency.LINEARIZABLE);
       assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LOCAL);
-      raise(cluster, leader, ReadIndexClock.LEVEL);
+      raise(cluster, leader, Feature.READ_INDEX_CLOCK.level());
       assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LINEARIZABLE);
 
       CompletableFuture<Committed> admitted = putFor(cluster, leader, "short", 2);

@@ -12,6 +12,7 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.QueryResult;
@@ -19,7 +20,6 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
 import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.entry.KernelCommand.StepTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -158,7 +158,9 @@ class TimeStepIT {
   }
 
   private void raiseLevel() {
-    leader().propose(new KernelCommand.RaiseLevel(StepTime.LEVEL).toCommand(), deadline()).join();
+    leader()
+        .propose(new KernelCommand.RaiseLevel(Feature.TIME_STEPS.level()).toCommand(), deadline())
+        .join();
     Await.value(PATIENCE, cluster::describe, () -> leader().read(TimeRow::read));
   }
 

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
@@ -71,7 +72,7 @@ class GenericWorkTest {
       9995 local t = {'b', 'A', 'a'} table.sort(t) redis.call('set', 'sorted', table.concat(t):upper())
       """;
 
-  private final InMemoryRedis redis = new InMemoryRedis(GenericCommand.FIRST_LEVEL);
+  private final InMemoryRedis redis = new InMemoryRedis(Feature.GENERIC_COMMANDS.level());
 
   private RedisReply call(String call) {
     return redis.call(call.split(" "));
@@ -90,7 +91,7 @@ class GenericWorkTest {
     WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
     MeteredBatch batch = MeteredBatch.ofCommand(rows, account);
     ApplyContext context =
-        new ApplyContext(batch, 1, redis.clockMillis(), GenericCommand.FIRST_LEVEL);
+        new ApplyContext(batch, 1, redis.clockMillis(), Feature.GENERIC_COMMANDS.level());
     new RedisMachine()
         .applyWithin(context, InvocationCodec.encode(command.invocation()), () -> context);
     return account.spent();

@@ -13,6 +13,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
@@ -107,7 +108,8 @@ class KeyEventsTest {
   @Test
   void aRestoreReportsAnObjectOnceForAllItsElements() {
     PendingChanges reported = new PendingChanges();
-    ApplyContext context = new ApplyContext(redis.tablet().newBatch(), 1, 0, Event.LEVEL, reported);
+    ApplyContext context =
+        new ApplyContext(redis.tablet().newBatch(), 1, 0, Feature.EVENTS.level(), reported);
     for (String name : List.of("a1", "a2", "b1")) {
       Bytes both = Bytes.utf8(name);
       ElementItem item =
@@ -119,7 +121,7 @@ class KeyEventsTest {
 
   @Test
   void belowTheirLevelThereAreNone() {
-    InMemoryRedis former = new InMemoryRedis(Event.LEVEL - 1);
+    InMemoryRedis former = new InMemoryRedis(Feature.EVENTS.level() - 1);
     former.onEvents(heard::addAll);
     former.call("hset", "h", "f", "v");
     assertThat(heard).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.redis.RedisCommand;
@@ -94,7 +94,7 @@ class NamesUnderCommitsTest {
     AtomicBoolean ended = new AtomicBoolean();
     AtomicLong replies = new AtomicLong();
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
-        LocalReplica replica = new LocalReplica(store, KvLimits.OBJECT_LEVEL, List.of(machine))) {
+        LocalReplica replica = new LocalReplica(store, Feature.OBJECTS.level(), List.of(machine))) {
       for (int i = 0; i < 20; i++) {
         write(replica, "sadd s m" + i);
       }

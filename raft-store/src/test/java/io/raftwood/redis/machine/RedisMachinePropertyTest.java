@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
@@ -106,7 +107,7 @@ class RedisMachinePropertyTest {
   void noGenericCallThrowsOrWorksUnpaid(List<CommandSpec> commands, String template) {
     ordinary.clear();
     ordinary.add(new GenericCalls(random, template)::next);
-    playRounds(GenericCommand.FIRST_LEVEL, ROUNDS / 5 + 1);
+    playRounds(Feature.GENERIC_COMMANDS.level(), ROUNDS / 5 + 1);
     assertThat(drawn).containsAll(commands.stream().map(spec -> spec.form().name()).toList());
   }
 
@@ -155,10 +156,10 @@ class RedisMachinePropertyTest {
     fill(redis);
     for (int i = 0; i < CALLS_PER_ROUND; i++) {
       RedisCommand command = random.nextInt(10) == 0 ? transaction() : command();
-      if (level >= GenericCommand.FIRST_LEVEL && random.nextInt(4) == 0) {
+      if (Feature.GENERIC_COMMANDS.isEnabledAt(level) && random.nextInt(4) == 0) {
         assertThat(redis.execute(script(), TestOptions.INLINE)).isCompleted();
       }
-      if (level >= WorkAccount.LEVEL) {
+      if (Feature.METERED_WORK.isEnabledAt(level)) {
         tryWithinSmallAccount(redis, command, level);
       }
       assertThat(redis.execute(command, TestOptions.INLINE)).isCompleted();

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
@@ -268,7 +269,7 @@ class RedisTransactionTest {
           TransactionCodec.encode(
               new TransactionSteps(StorePolicy.flushing(any -> false))
                   .together(calls, SlotRange.ALL));
-      int before = RedisCommand.TRANSACTION_LEVEL - 1;
+      int before = Feature.LARGE_TRANSACTIONS.level() - 1;
       assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();
       assertThat(gate.refusal(new Query(Transaction.FAMILY, encoded), before)).isPresent();
     }

@@ -6,9 +6,9 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -48,11 +48,11 @@ public record DatabasesHandler(ClusterAdmin admin) {
   }
 
   static void requireLevel(ClusterAdmin admin) {
-    if (admin.levels().level() < SlotRule.PINS_LEVEL) {
+    if (!Feature.PINS.isEnabledAt(admin.levels().level())) {
       throw new RequestRefusedException(
           Outcome.LEVEL_TOO_LOW,
           "pins need feature level %d; 'raftwood admin level' says what is missing"
-              .formatted(SlotRule.PINS_LEVEL));
+              .formatted(Feature.PINS.level()));
     }
   }
 

@@ -14,7 +14,7 @@ import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.raft.Ownership;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
@@ -116,9 +116,9 @@ public final class RestoreHandler {
     if (!tags.equals("true")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "hash-tags");
     }
-    if (admin.levels().level() < Ownership.LEVEL) {
+    if (!Feature.SPLITS.isEnabledAt(admin.levels().level())) {
       throw new RequestRefusedException(
-          Outcome.LEVEL_TOO_LOW, "hash tags need feature level " + Ownership.LEVEL);
+          Outcome.LEVEL_TOO_LOW, "hash tags need feature level " + Feature.SPLITS.level());
     }
     return SlotRule.HASH_TAGS;
   }

@@ -13,7 +13,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -137,10 +137,10 @@ public final class UserHandler {
     if (databases.isEmpty() || call.query().repeats(DATABASES)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, DATABASES);
     }
-    if (admin.levels().level() < FeatureLevel.RELEASE_1_1) {
+    if (!Feature.CONFINED_USERS.isEnabledAt(admin.levels().level())) {
       throw new LevelTooLowException(
           "a user's databases need feature level %d; 'raftwood admin level' says what is missing"
-              .formatted(FeatureLevel.RELEASE_1_1));
+              .formatted(Feature.CONFINED_USERS.level()));
     }
     return databases;
   }

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;
-import io.raftwood.redis.pubsub.SubscriptionCommand;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
@@ -43,7 +43,7 @@ record ConfigCommands(NodeView node) {
   }
 
   private boolean notifies() {
-    return node.level().getAsInt() >= SubscriptionCommand.LEVEL;
+    return Feature.SUBSCRIPTIONS.isEnabledAt(node.level().getAsInt());
   }
 
   private Reply get(List<Bytes> arguments) {
@@ -54,7 +54,7 @@ record ConfigCommands(NodeView node) {
     }
     List<GlobPattern> patterns = arguments.stream().skip(2).map(GlobPattern::ignoringCase).toList();
     SortedMap<String, String> found = new TreeMap<>(SETTINGS);
-    boolean hasDatabases = node.level().getAsInt() >= KvLimits.DATABASE_LEVEL;
+    boolean hasDatabases = Feature.DATABASES.isEnabledAt(node.level().getAsInt());
     found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
     found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
     found

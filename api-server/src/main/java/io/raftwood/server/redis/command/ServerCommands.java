@@ -1,7 +1,7 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
@@ -20,7 +20,6 @@ import java.util.function.Consumer;
 
 /** Connection and server commands, such as {@code PING}, {@code SELECT} and {@code ROLE}. */
 public final class ServerCommands {
-
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
   private ServerCommands() {}
@@ -105,11 +104,11 @@ public final class ServerCommands {
   private static Reply select(NodeView node, Session session, List<Bytes> arguments) {
     int database = Arguments.database(arguments.get(1));
     int level = node.level().getAsInt();
-    if (database != 0 && level < KvLimits.DATABASE_LEVEL) {
+    if (database != 0 && !Feature.DATABASES.isEnabledAt(level)) {
       throw LocalCommand.refused(
           "DB index is out of range: "
               + "database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-                  .formatted(database, KvLimits.DATABASE_LEVEL, level));
+                  .formatted(database, Feature.DATABASES.level(), level));
     }
     Refusals.requireDatabase(session.user(), database);
     session.select(database);

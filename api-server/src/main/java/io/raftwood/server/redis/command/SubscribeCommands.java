@@ -2,10 +2,10 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
-import io.raftwood.redis.pubsub.SubscriptionCommand;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
 import io.raftwood.server.redis.resp.Reply;
@@ -184,14 +184,15 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
   }
 
   private boolean hasAccess(Session session) {
-    return view.level().getAsInt() >= SubscriptionCommand.LEVEL && session.user().may(Role.READ);
+    return Feature.SUBSCRIPTIONS.isEnabledAt(view.level().getAsInt())
+        && session.user().may(Role.READ);
   }
 
   private void requireAccess(Session session, Topic topic) {
-    if (view.level().getAsInt() < SubscriptionCommand.LEVEL) {
+    if (!Feature.SUBSCRIPTIONS.isEnabledAt(view.level().getAsInt())) {
       throw LocalCommand.refused(
           "nothing is published on '%s': there are only the channels of Sentinel below feature level %d"
-              .formatted(UnknownCommand.shown(topic.name()), SubscriptionCommand.LEVEL));
+              .formatted(UnknownCommand.shown(topic.name()), Feature.SUBSCRIPTIONS.level()));
     }
     Refusals.requireKnown(session.user());
     if (!session.user().may(Role.READ)) {

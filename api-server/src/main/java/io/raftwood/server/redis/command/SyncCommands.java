@@ -3,7 +3,7 @@ package io.raftwood.server.redis.command;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisReply;
@@ -93,10 +93,10 @@ public final class SyncCommands {
         || session.tracking().options().isPresent()) {
       throw LocalCommand.refused("SYNC needs a connection that receives no messages");
     }
-    if (node.level().getAsInt() < FeatureLevel.RELEASE_1_1) {
+    if (!Feature.DUMPS.isEnabledAt(node.level().getAsInt())) {
       throw LocalCommand.refused(
           "SYNC needs feature level "
-              + FeatureLevel.RELEASE_1_1
+              + Feature.DUMPS.level()
               + ": use 'raftwood export --format rdb'");
     }
     if (!running.compareAndSet(false, true)) {

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
@@ -82,10 +83,10 @@ public record TrackingCommands(
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "client|tracking");
     }
-    if (view.level().getAsInt() < Invalidator.LEVEL) {
+    if (!Feature.CLIENT_TRACKING.isEnabledAt(view.level().getAsInt())) {
       throw LocalCommand.refused(
           "CLIENT TRACKING needs feature level "
-              + Invalidator.LEVEL
+              + Feature.CLIENT_TRACKING.level()
               + ": raise it, or turn off client-side caching");
     }
     session.tracking().turnOn(node, options, receiver(session, options.redirect()));

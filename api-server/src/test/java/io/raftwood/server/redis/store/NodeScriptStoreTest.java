@@ -6,6 +6,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.CommandFlag;
@@ -67,7 +68,7 @@ class NodeScriptStoreTest {
         RespClient owner = connect("all")) {
       assertThat(exec(client, LOAD, "PING", EXISTS))
           .isEqualTo("*3\r\n" + LOADED + "+PONG\r\n" + FOUND);
-      this.level = Math.max(level, RedisCommand.TRANSACTION_LEVEL);
+      this.level = Math.max(level, Feature.LARGE_TRANSACTIONS.level());
       owner.ask("SET", "lock", "me");
       assertThat(owner.ask("EVALSHA", SHA, "1", "lock", "me")).isEqualTo(":1\r\n");
     }
@@ -177,7 +178,7 @@ class NodeScriptStoreTest {
         return CompletableFuture.completedFuture(
             new Replicated<>(new RedisReply.Error("CROSSSLOT", "several groups"), -1, false));
       }
-      int plain = transaction ? RedisCommand.TRANSACTION_LEVEL : RedisCommand.LEVEL;
+      int plain = transaction ? Feature.LARGE_TRANSACTIONS.level() : Feature.REDIS_STRINGS.level();
       int needed = calls.stream().anyMatch(GenericCommand.class::isInstance) ? 6 : plain;
       return level < needed
           ? CompletableFuture.failedFuture(new LevelTooLowException("needs level " + needed))

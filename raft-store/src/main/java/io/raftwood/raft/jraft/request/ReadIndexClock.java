@@ -2,7 +2,6 @@ package io.raftwood.raft.jraft.request;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.UnknownFieldSet;
-import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -11,9 +10,6 @@ import java.util.OptionalLong;
  * whether a record has ended. It is a field that JRaft's own message does not have.
  */
 public final class ReadIndexClock {
-  /** The feature level from which on leaders send it. */
-  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
-
   /** Far from the numbers of JRaft's fields. */
   private static final int FIELD = 1000;
 

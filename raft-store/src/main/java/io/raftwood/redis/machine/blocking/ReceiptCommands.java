@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.PoppedKeys;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
@@ -28,7 +28,7 @@ public final class ReceiptCommands {
           CommandSpec.internal(InternalCommand.SETTLE, true, ReceiptCommands::settle),
           CommandSpec.internal(
                   InternalCommand.TAKE_AND_SETTLE, true, ReceiptCommands::takeAndSettle)
-              .since(InternalCommand.TAKE_AND_SETTLE_LEVEL),
+              .since(Feature.TAKE_AND_SETTLE.level()),
           CommandSpec.internal(InternalCommand.RECLAIM, true, ReceiptCommands::reclaim),
           CommandSpec.internal(InternalCommand.FLUSH, true, ReceiptCommands::flush),
           CommandSpec.internal(InternalCommand.OWNERS, false, ReceiptCommands::owners));
@@ -71,7 +71,7 @@ public final class ReceiptCommands {
       return taken(0, taken.reply());
     }
     ApplyContext apply = context.stored().context();
-    boolean withDatabase = taken.source().isPresent() || context.level() >= SlotRule.PINS_LEVEL;
+    boolean withDatabase = taken.source().isPresent() || Feature.PINS.isEnabledAt(context.level());
     Receipt receipt =
         new Receipt(
             apply.revision(),

@@ -7,10 +7,10 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.kv.machine.Sweeper;
 import io.raftwood.kv.object.PoppedKeys;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
-import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.storage.KeyRange;
@@ -150,7 +150,7 @@ public final class StoredReceipts {
     if (count == 0 || serial <= floor) {
       return true;
     }
-    if (serial - floor <= LOOKUPS_MAX && context.level() >= InternalCommand.TAKE_AND_SETTLE_LEVEL) {
+    if (serial - floor <= LOOKUPS_MAX && Feature.TAKE_AND_SETTLE.isEnabledAt(context.level())) {
       return removeByLookups(serial, putsBack, mayGoOn);
     }
     try (StorageCursor rows = batch.scanBackward(KeyRange.of(row(floor), row(serial)))) {

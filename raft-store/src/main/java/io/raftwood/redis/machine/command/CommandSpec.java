@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -37,7 +38,6 @@ public record CommandSpec(
     UnaryOperator<List<Bytes>> keyFinder,
     Implementation implementation,
     Optional<CommandParser> parser) {
-
   /** The code that executes a command on a replica. */
   @FunctionalInterface
   public interface Implementation {
@@ -65,7 +65,7 @@ public record CommandSpec(
     return new CommandSpec(
         form,
         form.writes() ? Set.of(CommandFlag.WRITE) : Set.of(),
-        GenericCommand.FIRST_LEVEL,
+        Feature.GENERIC_COMMANDS.level(),
         arguments -> positionalKeys(form, arguments),
         implementation,
         Optional.empty());

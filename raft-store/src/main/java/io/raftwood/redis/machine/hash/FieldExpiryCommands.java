@@ -7,10 +7,10 @@ import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
@@ -44,7 +44,7 @@ public final class FieldExpiryCommands {
               CommandSpec.write("hgetdel", -5, FieldExpiryCommands::getAndDelete)
                   .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL),
               CommandSpec.write("hsetex", -6, FieldExpiryCommands::set))
-          .map(spec -> spec.since(KvLimits.FIELD_EXPIRY_LEVEL))
+          .map(spec -> spec.since(Feature.FIELD_EXPIRY.level()))
           .toList();
 
   private static final Expiry AT_ONCE = new Expiry(Expiry.Rule.AFTER, 0);

@@ -14,7 +14,7 @@ import io.raftwood.kv.object.StoredList;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.object.StoredStream;
 import io.raftwood.kv.object.StreamArchive;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.CommandFlag;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 public final class DumpCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.read("dump", 2, DumpCommands::dump).since(FeatureLevel.RELEASE_1_1),
+          CommandSpec.read("dump", 2, DumpCommands::dump).since(Feature.DUMPS.level()),
           restoring("restore"),
           // What MIGRATE sends from a node of a Redis Cluster.
           restoring("restore-asking"));
@@ -64,7 +64,7 @@ public final class DumpCommands {
   private static CommandSpec restoring(String name) {
     return CommandSpec.write(name, -4, DumpCommands::restore)
         .with(CommandFlag.NO_SCRIPT, CommandFlag.DUMP_PAYLOAD)
-        .since(FeatureLevel.RELEASE_1_1);
+        .since(Feature.DUMPS.level());
   }
 
   private static RedisReply dump(CommandContext context, Arguments arguments) {

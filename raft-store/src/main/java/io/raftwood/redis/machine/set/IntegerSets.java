@@ -1,9 +1,9 @@
 package io.raftwood.redis.machine.set;
 
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class IntegerSets {
   private IntegerSets() {}
 
   private static boolean isSmall(int level, long members) {
-    return level >= KvLimits.SMALL_ORDER_LEVEL && members <= MEMBERS_MAX;
+    return Feature.SMALL_ORDER.isEnabledAt(level) && members <= MEMBERS_MAX;
   }
 
   /** Whether {@code object} is such a set. It reads up to the first member that is no integer. */

@@ -13,7 +13,7 @@ import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
@@ -87,7 +87,8 @@ public final class StreamReadCommands {
   private StreamId resolve(Bytes key, Bytes id) {
     Optional<FoundStream> stream = Streams.found(context, key);
     read.reader().ifPresent(reader -> requireGroup(stream, key, reader.group()));
-    boolean lastEntry = StreamArguments.is(id, '+') && context.level() >= FeatureLevel.RELEASE_1_1;
+    boolean lastEntry =
+        StreamArguments.is(id, '+') && Feature.NEWER_COMMANDS.isEnabledAt(context.level());
     if ((lastEntry || StreamArguments.is(id, '$')) && read.reader().isPresent()) {
       throw RedisSyntaxException.of(
           ("The %1$s ID is meaningless in the context of XREADGROUP: you want to read the history of"

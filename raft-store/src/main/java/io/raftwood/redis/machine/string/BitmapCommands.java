@@ -5,7 +5,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.StoredKey;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisNumbers;
@@ -90,7 +90,7 @@ public final class BitmapCommands {
     int next = bit == 1 ? old | mask(offset) : old & ~mask(offset);
     boolean changes = next != old || index >= key.found().map(FoundKey::length).orElse(0);
     // Below that level, the key gets a new version in any case.
-    if (changes || context.level() < FeatureLevel.RELEASE_1_1) {
+    if (changes || !Feature.NO_OP_SETBIT.isEnabledAt(context.level())) {
       key.overwrite(index, Bytes.of(next));
     }
     if (changes) {

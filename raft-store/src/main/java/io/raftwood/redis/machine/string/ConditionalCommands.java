@@ -5,7 +5,7 @@ import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.FoundKey;
-import io.raftwood.level.FeatureLevel;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite;
@@ -34,7 +34,7 @@ public final class ConditionalCommands {
               CommandSpec.write("delifeq", 3, ConditionalCommands::deleteIfEqual)
                   .with(RETURNS_DATA, ALLOWED_WHEN_FULL),
               CommandSpec.read("digest", 2, ConditionalCommands::digest))
-          .map(spec -> spec.since(FeatureLevel.RELEASE_1_1))
+          .map(spec -> spec.since(Feature.NEWER_COMMANDS.level()))
           .toList();
 
   /** {@code SET} if it {@link #hasCondition}. */

@@ -6,11 +6,11 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.level.Feature;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.When;
@@ -177,7 +177,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
 
   /** Replicas of earlier builds refuse such an empty range, and all have to reply the same. */
   private boolean seemsTooLarge(SortedSet members, MemberRange range) {
-    return names.context().level() < RedisCommand.RANGES_LEVEL
+    return !Feature.EMPTY_RANK_RANGES.isEnabledAt(names.context().level())
         && range instanceof MemberRange.ByRank ranks
         && members.wrappedCount(ranks) > RedisLimits.KEYS_MAX;
   }

@@ -3,6 +3,7 @@ package io.raftwood.redis.pubsub.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Message;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
@@ -151,7 +152,7 @@ public final class SubscriptionMachine implements Machine {
 
   @Override
   public int commandLevel(Bytes command) {
-    return SubscriptionCommand.LEVEL;
+    return Feature.SUBSCRIPTIONS.level();
   }
 
   @Override

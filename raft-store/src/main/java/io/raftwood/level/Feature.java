@@ -1,0 +1,130 @@
+package io.raftwood.level;
+
+/**
+ * What each {@link FeatureLevel} changes. Old logs are replayed and old nodes apply the same
+ * entries, so a released level never gains, loses or alters a feature.
+ */
+public enum Feature {
+  /** Small transactions, as of {@code /txn}. */
+  TRANSACTIONS(2),
+  /** Records are stored in the order of their names, and read by range. */
+  RECORDS_BY_NAME(2),
+  /** Reads return a record's remaining TTL. */
+  TIME_LEFT(2),
+
+  /** The first Redis commands: those of strings and keys. */
+  REDIS_STRINGS(3),
+  /** A key may have an empty value. */
+  EMPTY_VALUES(3),
+  /** Node certificates can be revoked. */
+  CERTIFICATE_REVOCATION(3),
+
+  /** Redis hashes, sets and sorted sets. */
+  OBJECTS(4),
+  /** Large transactions, and with them {@code MULTI} and {@code WATCH}. */
+  LARGE_TRANSACTIONS(4),
+  /** A purge removes fewer records if they are large. */
+  SHORT_PURGES(4),
+
+  /** Listings by folder. */
+  FOLDERS(5),
+  /** A value may have exactly 32 MiB. */
+  LONGEST_VALUE(5),
+
+  /** Commands that are sent as their arguments: the rest of Redis 7.0, with scripts. */
+  GENERIC_COMMANDS(6),
+  /** An object may be a list or a stream. */
+  SEQUENCES(6),
+  /** Redis databases other than 0. */
+  DATABASES(6),
+  /** The replicated registry of subscriptions. */
+  SUBSCRIPTIONS(6),
+  /** Keyspace events and published messages. */
+  EVENTS(6),
+  /** Every empty range of ranks removes nothing, instead of being refused. */
+  EMPTY_RANK_RANGES(6),
+  /** The conditions of transactions see objects. */
+  OBJECT_GUARDS(6),
+  /** Other rules for a TTL than hustdb's, which caps it. */
+  TTL_RULES(6),
+  /** A change says whether more of its revision follow. */
+  CHANGE_MARKS(6),
+  /** Writes pay for all their work. */
+  METERED_WORK(6),
+  /** Lookups in the cache count against their log entry's budget. */
+  LOOKUP_BUDGET(6),
+  /** A group tells retry keys from other idempotency keys on transactions. */
+  TRANSACTION_RETRIES(6),
+  /** An object's head says where removed rows can be skipped. */
+  TOMBSTONE_BOUNDS(6),
+  /** A large record has a summary in its row by slot: RocksDB cannot read a part of a row. */
+  RECORD_SUMMARIES(6),
+  /** Tablets, and so snapshots, may have blob files. */
+  BLOB_FILES(6),
+  /** Groups know which slots they own: splits and hash tags. */
+  SPLITS(6),
+  /** Replicated time catches up with the wall clocks. */
+  TIME_STEPS(6),
+  /** Leaders send their clock with a read index. */
+  READ_INDEX_CLOCK(6),
+  /** Nodes report the progress of snapshot copies. */
+  COPY_REPORTS(6),
+  /** Nodes exchange their history of metrics. */
+  SAMPLE_EXCHANGE(6),
+
+  /** The {@linkplain LevelLimits#RELEASE_1_1 limits and prices} for backlogs of jobs. */
+  BACKLOG_LIMITS(7),
+  /** Errors about a limit have texts that say what to do. */
+  LIMIT_ADVICE(7),
+  /** A log entry may carry its own work limit. */
+  WORK_MAX(7),
+  /** Commands and options that Redis 7.0 lacks; nodes report version 7.4. */
+  NEWER_COMMANDS(7),
+  /** The fields of a Redis hash can expire. */
+  FIELD_EXPIRY(7),
+  /** Small hashes and sets of integers have the order of Redis. */
+  SMALL_ORDER(7),
+  /** A {@code SETBIT} that changes nothing keeps the key's version. */
+  NO_OP_SETBIT(7),
+  /** {@code KEYS}, {@code SCAN} and flushes in scripts and transactions. */
+  NESTED_LISTINGS(7),
+  /** {@code DUMP}, {@code RESTORE} and {@code SYNC}. */
+  DUMPS(7),
+  /** Keyspace events have an origin, and clients can track keys. */
+  CLIENT_TRACKING(7),
+  /** One command takes for a blocked client and settles earlier receipts. */
+  TAKE_AND_SETTLE(7),
+  /** A node may mark the waits that it registers with a leader as ordered. */
+  ORDERED_WAITS(7),
+  /**
+   * Bundles and plain commands are sent with retry keys. This goes by the cluster's level. A group
+   * honours the keys at any level: its own may lag behind, and no earlier build has written any.
+   */
+  PLAIN_RETRIES(7),
+  /** Nodes agree on the master that the Sentinel port names. */
+  SENTINEL_PORT(7),
+  /** Databases can be pinned to a slot. */
+  PINS(7),
+  /** The meta group stores the split guard. */
+  SPLIT_GUARD(7),
+  /** Users can be confined to databases. */
+  CONFINED_USERS(7),
+
+  /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
+  WORKER_SCRIPTS(8);
+
+  private final int level;
+
+  Feature(int level) {
+    this.level = level;
+  }
+
+  /** The lowest level that has this feature. */
+  public int level() {
+    return level;
+  }
+
+  public boolean isEnabledAt(int featureLevel) {
+    return featureLevel >= level;
+  }
+}
