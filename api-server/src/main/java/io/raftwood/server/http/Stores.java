@@ -6,7 +6,7 @@ import io.raftwood.kv.KvStore;
 import io.raftwood.kv.compare.CompareStore;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.transaction.Transactions;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.GroupStore;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.tree.TreeStore;
 import io.raftwood.watch.ChangeFeed;
@@ -38,4 +38,4 @@ public record Stores(
     Transactions transactions,
     ChangeFeed changes,
     ChangeFeed events,
-    RedisStore redis) {}
+    GroupStore redis) {}

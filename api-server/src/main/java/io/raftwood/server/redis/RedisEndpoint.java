@@ -3,11 +3,10 @@ package io.raftwood.server.redis;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ByteBudget;
-import io.raftwood.raft.Bundle;
 import io.raftwood.redis.blocking.BlockedCall;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.pubsub.PubSub;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.server.client.access.ConnectionUser;
@@ -43,11 +42,9 @@ import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
-import io.raftwood.server.redis.store.NodeScriptStore;
+import io.raftwood.server.redis.store.Dispatcher;
 import io.raftwood.server.redis.store.NodeScripts;
-import io.raftwood.server.redis.store.OffloadingStore;
-import io.raftwood.server.redis.store.RestoringStore;
-import io.raftwood.server.redis.store.ScriptGuard;
+import io.raftwood.server.redis.store.RedisBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -61,7 +58,6 @@ import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.xnio.IoUtils;
@@ -113,15 +109,13 @@ public final class RedisEndpoint {
   /**
    * Composes the endpoint; binds nothing yet.
    *
-   * @param bundles creates the bundles that batch consecutive requests
    * @param node the node's state, for Sentinel, {@code INFO} and {@code SELECT}
    */
   public RedisEndpoint(
       RedisSettings settings,
       SharedContext shared,
-      RedisStore store,
+      RedisBackend backend,
       Pushes pushes,
-      Supplier<Bundle> bundles,
       NodeView node,
       PrometheusRegistry registry) {
     this.settings = settings;
@@ -141,23 +135,21 @@ public final class RedisEndpoint {
             node.level());
     RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expired());
     this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
-    RedisStore restoring = new RestoringStore(store, shared.longReads(), memory);
-    RedisStore patient =
-        new OffloadingStore(
-            new ScriptGuard(new NodeScriptStore(restoring, scripts), System::nanoTime, registry),
-            shared.longReads());
+    Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(() -> pubSub.isStalled(timeout));
-    this.context =
-        new RedisContext(
-            shared, patient, bundles, commands(patient, shared, metrics), metrics, fence);
+    Map<String, LocalCommand> commands = commands(dispatcher, backend.crossings(), shared, metrics);
+    this.context = new RedisContext(shared, dispatcher, backend, commands, metrics, fence);
 
     RedisMetrics.registerBlocked(
         registry, () -> clients.sessions().stream().filter(Session::isBlocked).count());
   }
 
   private Map<String, LocalCommand> commands(
-      RedisStore store, SharedContext shared, RedisMetrics metrics) {
+      Dispatcher dispatcher,
+      CrossingCounter crossings,
+      SharedContext shared,
+      RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all(view::redisVersion));
     own.add(metrics.monitors().command(clients::kill));
@@ -177,14 +169,16 @@ public final class RedisEndpoint {
             ::run;
     own.add(
         new LocalCommand(
-            LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
+            LocalCommand.form("info", -1),
+            false,
+            new KeyspaceInfo(dispatcher, shared, view, info)));
     own.addAll(metrics.slow().commands());
     own.addAll(sync.all());
     Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
     own.add(SentinelCommands.command(view.ready()));
     own.addAll(new SubscribeCommands(view, pubSub, shared.settings().timeouts().request()).all());
     own.add(Subcommands.of("pubsub", false));
-    TransactionRunner caller = new TransactionRunner(store, shared);
+    TransactionRunner caller = new TransactionRunner(dispatcher, crossings, shared);
     own.addAll(TransactionCommands.all(caller, metrics.statistics()));
     own.add(
         Subcommands.of(
@@ -233,8 +227,8 @@ public final class RedisEndpoint {
     RedisContext ofSentinel =
         new RedisContext(
             context.shared(),
-            context.store(),
-            context.bundles(),
+            context.dispatcher(),
+            context.backend(),
             byName(sentinel.commands(view::redisVersion)),
             context.metrics(),
             new SubscriptionFence(() -> false));

@@ -134,8 +134,8 @@ class BlockingComparisonIT {
     RedisServer server = RedisServer.start(program.get(), directory, "--port", "" + port);
     try (server;
         InMemoryBlocking cluster = new InMemoryBlocking(true);
-        TestRedis leader = new TestRedis(TestServer.settings(), cluster.store("n1"));
-        TestRedis follower = new TestRedis(TestServer.settings(), cluster.store("n2"));
+        TestRedis leader = new TestRedis(TestServer.settings(), TestBackend.of(cluster, "n1"));
+        TestRedis follower = new TestRedis(TestServer.settings(), TestBackend.of(cluster, "n2"));
         Side redis = new Side(port);
         Side ours = new Side(leader.port(), follower.port())) {
       for (int round = 0; round < CALLS / CALLS_PER_ROUND; round++) {

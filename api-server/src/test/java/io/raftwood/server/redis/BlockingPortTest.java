@@ -37,7 +37,7 @@ class BlockingPortTest {
   @BeforeEach
   void start() throws IOException {
     AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
-    server = new TestRedis(TestServer.settings().with(access), cluster.store("n2"));
+    server = new TestRedis(TestServer.settings().with(access), TestBackend.of(cluster, "n2"));
     server.http.user("root", "p", Role.READ, Role.WRITE, Role.ADMIN);
     server.http.user("anna", "p", Role.READ, Role.WRITE);
     server.http.user("bert", "p", Role.READ, Role.WRITE);

@@ -18,7 +18,6 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
-import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
 import java.util.List;
@@ -60,15 +59,13 @@ class MixedPipelineTest {
 
   @Test
   void theSplitGuardCountsEachRequestOnceHoweverItIsSent() throws IOException {
-    Crossings crossings = new Crossings(data::rule);
-    RedisStore store =
-        new ReplicatedRedisStore(
-            data, data, StorePolicy.flushing(any -> false), crossings, () -> false);
+    TestBackend backend = new TestBackend(data);
+    Crossings crossings = backend.crossings();
     String requests =
         "SINTER a b;MSET x 1 y 1;GET x;MSET x 2 y 2;CLIENT TRACKING ON OPTIN;CLIENT CACHING YES;"
             + "SUNION a b;WATCH c;SDIFF a b;";
 
-    assertThat(replies(store, requests.replace(";", "\r\n"))).doesNotContain("-");
+    assertThat(replies(backend, requests.replace(";", "\r\n"))).doesNotContain("-");
 
     assertThat(crossings.across('b')).hasToString("{sdiff=1, sinter=1, sunion=1}");
     assertThat(crossings.across('y')).hasToString("{mset=2}");
@@ -161,7 +158,11 @@ class MixedPipelineTest {
   }
 
   private static String replies(RedisStore store, String sent) throws IOException {
-    try (TestRedis server = new TestRedis(TestServer.settings(), store);
+    return replies(new TestBackend(store), sent);
+  }
+
+  private static String replies(TestBackend backend, String sent) throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings(), backend);
         RespClient client = server.connect()) {
       return client.send(sent).endInput().rest();
     }

@@ -32,7 +32,7 @@ class OpenHttpRequestsTest {
 
   OpenHttpRequestsTest() throws IOException {
     AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
-    server = new TestRedis(TestServer.settings().with(access), cluster.store("n2"));
+    server = new TestRedis(TestServer.settings().with(access), TestBackend.of(cluster, "n2"));
     server.http.user("root", "p", Role.values());
     server.http.user("anna", "p", Role.READ, Role.WRITE);
     server.http.user("reader", "p", Role.READ);

@@ -60,15 +60,14 @@ public final class RedisFuzzTarget implements AutoCloseable {
   private InMemoryRedis store;
 
   RedisFuzzTarget() throws IOException {
+    TestBackend backend = new TestBackend((command, options) -> store.execute(command, options));
     context =
         new RedisEndpoint(
                 new RedisSettings(
                     "127.0.0.1", RedisSettings.Ports.NONE, RedisSettings.Ports.NONE, "1.2.3"),
                 http.shared(),
-                (command, options) -> store.execute(command, options),
-                new RedisEndpoint.Pushes(
-                    new InMemoryRedis().newPubSub("n1"), new InMemoryRedis().newInvalidator()),
-                new FakeRedisStore()::bundle,
+                backend.build(new FakeRedisStore()::bundle),
+                backend.pushes(),
                 new NodeView(
                     () -> true,
                     () -> false,

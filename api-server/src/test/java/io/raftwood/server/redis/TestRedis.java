@@ -2,7 +2,6 @@ package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bench.client.RespClient;
-import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
@@ -52,11 +51,15 @@ public final class TestRedis implements AutoCloseable {
 
   /** Over {@code real} instead of {@link #store}. */
   public TestRedis(HttpSettings settings, RedisStore real) throws IOException {
+    this(settings, new TestBackend(real));
+  }
+
+  TestRedis(HttpSettings settings, TestBackend real) throws IOException {
     this(settings, Optional.empty(), Optional.of(real));
   }
 
   private TestRedis(
-      HttpSettings settings, Optional<HttpsSettings> encrypted, Optional<RedisStore> real)
+      HttpSettings settings, Optional<HttpsSettings> encrypted, Optional<TestBackend> real)
       throws IOException {
     this(new TestServer(settings), encrypted, real);
   }
@@ -64,24 +67,20 @@ public final class TestRedis implements AutoCloseable {
   /** Over the real state machines, which {@link #http} serves too. */
   static TestRedis inMemory(HttpSettings settings) throws IOException {
     TestServer http = new TestServer(settings);
-    return new TestRedis(http, Optional.empty(), Optional.of(http.redis));
+    return new TestRedis(http, Optional.empty(), Optional.of(new TestBackend(http.redis)));
   }
 
-  private TestRedis(TestServer http, Optional<HttpsSettings> encrypted, Optional<RedisStore> real)
+  private TestRedis(TestServer http, Optional<HttpsSettings> encrypted, Optional<TestBackend> real)
       throws IOException {
     this.http = http;
-    InMemoryRedis data =
-        real.filter(InMemoryRedis.class::isInstance)
-            .map(InMemoryRedis.class::cast)
-            .orElseGet(InMemoryRedis::new);
+    TestBackend backend = real.orElseGet(() -> new TestBackend(store));
     RedisSettings.Ports ports = new RedisSettings.Ports(OptionalInt.of(0), encrypted);
     endpoint =
         new RedisEndpoint(
             new RedisSettings("127.0.0.1", ports, ports, "1.2.3"),
             http.shared(),
-            real.orElse(store),
-            new RedisEndpoint.Pushes(data.newPubSub("n1"), data.newInvalidator()),
-            store::bundle,
+            backend.build(store::bundle),
+            backend.pushes(),
             new NodeView(() -> ready, () -> cutOff, () -> heard, expired, () -> level),
             registry);
     http.serveRedis(new RedisGateway(endpoint));

@@ -2,7 +2,6 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.Crossings;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -43,7 +42,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
-public final class ReplicatedRedisStore implements RedisStore {
+public final class ReplicatedRedisStore implements GroupStore {
 
   /** How often a write is tried if other commands use up its log entry's budget. */
   private static final int ATTEMPTS = 10;
@@ -52,9 +51,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private final KvGroups groups;
   private final StorePolicy policy;
   private final TransactionSteps encoder;
-  private final Crossings crossings;
   private final BooleanSupplier mayLackPins;
-  private final AtomicParts atomic;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
   /**
@@ -67,28 +64,22 @@ public final class ReplicatedRedisStore implements RedisStore {
     this(client, groups, StorePolicy.flushing(mayClear));
   }
 
-  /** A store whose requests the split guard does not learn of. */
+  /** A store whose {@code groups} know every pin. */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, StorePolicy policy) {
-    this(client, groups, policy, new Crossings(() -> SlotRule.WHOLE_NAME), () -> false);
+    this(client, groups, policy, () -> false);
   }
 
   /**
    * A store for a node's Redis clients.
    *
-   * @param crossings is told of commands that need their keys in one group
    * @param mayLackPins whether {@code groups} may be older than a pin, as after a crash
    */
   public ReplicatedRedisStore(
-      GroupClient client,
-      KvGroups groups,
-      StorePolicy policy,
-      Crossings crossings,
-      BooleanSupplier mayLackPins) {
+      GroupClient client, KvGroups groups, StorePolicy policy, BooleanSupplier mayLackPins) {
+
     this.mayLackPins = mayLackPins;
     this.policy = policy;
     this.encoder = new TransactionSteps(policy);
-    this.crossings = crossings;
-    this.atomic = new AtomicParts(groups, policy);
     this.client = client;
     this.groups = groups;
   }
@@ -172,22 +163,6 @@ public final class ReplicatedRedisStore implements RedisStore {
                         && known.certainlyNotApplied()
                     ? CompletableFuture.completedFuture(Optional.empty())
                     : CompletableFuture.failedFuture(failure));
-  }
-
-  @Override
-  public void countTogether(String name, RedisCommand command) {
-    // Only the replica that runs such a command sees all its keys, and counts it.
-    if (!GenericCommand.findsKeys(name)) {
-      atomic.of(command).forEach(span -> crossings.count(name, span));
-    }
-  }
-
-  @Override
-  public Runnable countWaiting(String name, RedisCommand command) {
-    return atomic.of(command).stream()
-        .findAny()
-        .map(span -> crossings.countWaiting(name, span))
-        .orElse(() -> {});
   }
 
   /** Sends to every group; such commands are safe to repeat. */

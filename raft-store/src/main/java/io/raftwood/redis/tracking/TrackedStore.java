@@ -11,8 +11,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.store.DelegatingRedisStore;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ConnectionStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +25,8 @@ import java.util.function.Function;
  * @param noLoop whether the client is not told of its own writes
  */
 public record TrackedStore(
-    RedisStore store, Invalidator node, Tracker tracker, boolean tracksReads, boolean noLoop)
-    implements DelegatingRedisStore {
+    ConnectionStore store, Invalidator node, Tracker tracker, boolean tracksReads, boolean noLoop)
+    implements ConnectionStore {
   /** Each key that is checked for {@link #afterInvalidations} costs a lookup on an I/O thread. */
   private static final int AWAITED_KEYS_MAX = 256;
 
@@ -49,12 +48,6 @@ public record TrackedStore(
   public List<RedisReply> getByLease(List<Bytes> keys) {
     node.table().requested(tracker, keys, tracksReads);
     return store.getByLease(keys);
-  }
-
-  @Override
-  public Optional<RedisReply> readByLease(RedisCommand command) {
-    register(command);
-    return store.readByLease(command);
   }
 
   private <T> CompletableFuture<T> run(

@@ -69,7 +69,7 @@ class BlockedCallTest {
           CommandTable.parse(arguments.get(0).toUtf8(), arguments, database)
               .flatMap(BlockingCall::of)
               .orElseThrow();
-      call = new BlockedCall(store.blocking().orElseThrow(), parsed, this);
+      call = new BlockedCall(cluster.blocking(node), parsed, this);
       response = CompletableFuture.supplyAsync(call::start, ioThread).thenCompose(begun -> begun);
     }
 

@@ -142,10 +142,10 @@ class GuardedRequestsTest {
     var policy =
         new StorePolicy(
             any -> true, divides, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
-    RedisStore store =
-        new ReplicatedRedisStore(shards, shards, policy, shards.crossings(), () -> false);
+    RedisStore store = new ReplicatedRedisStore(shards, shards, policy);
     RedisCommand command = parse(request);
-    store.countTogether(request.contains(";") ? "multi" : request.split(" ", 2)[0], command);
+    new CrossingCounter(shards, policy, shards.crossings())
+        .count(request.contains(";") ? "multi" : request.split(" ", 2)[0], command);
     return isRefusal(store.execute(command, TestOptions.INLINE).join().value());
   }
 

@@ -119,8 +119,7 @@ class PinnedDatabaseTest {
   void aNodeThatMayLackAPinAsksForARetryInsteadOfRefusing() {
     groups.split(512);
     RedisStore restarted =
-        new ReplicatedRedisStore(
-            groups, groups, StorePolicy.flushing(any -> true), groups.crossings(), () -> true);
+        new ReplicatedRedisStore(groups, groups, StorePolicy.flushing(any -> true), () -> true);
     Function<RedisCommand, RedisReply> send =
         command -> restarted.execute(command, TestOptions.INLINE).join().value();
 

@@ -39,14 +39,10 @@ import org.junit.jupiter.api.Test;
 class SeveralKeysTest {
   private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
   private final Crossings crossings = new Crossings(shards::rule);
-  private final RedisStore dividing =
-      new ReplicatedRedisStore(
-          shards,
-          shards,
-          new StorePolicy(
-              any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST),
-          crossings,
-          () -> false);
+  private final StorePolicy policy =
+      new StorePolicy(any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
+  private final RedisStore dividing = new ReplicatedRedisStore(shards, shards, policy);
+  private final CrossingCounter counter = new CrossingCounter(shards, policy, crossings);
 
   @Test
   void dividedCommandsAnswerAsOneGroupWouldWhereverASplitFalls() {
@@ -180,9 +176,9 @@ class SeveralKeysTest {
   void onlyWhatASplitWouldRefuseIsCounted() {
     for (String call :
         List.of("mget a zz", "del a zz", "mset a 1 zz 1", "copy zz {zz}1", "rename a zz")) {
-      dividing.countTogether(call.substring(0, call.indexOf(' ')), parse(call));
+      counter.count(call.substring(0, call.indexOf(' ')), parse(call));
     }
-    dividing.countTogether("multi", multi("sinter a b", "get zz"));
+    counter.count("multi", multi("sinter a b", "get zz"));
     assertThat(crossings.across(512)).isEqualTo(Map.of("rename", 1L));
     assertThat(crossings.across(98)).isEqualTo(Map.of("rename", 1L, "multi", 1L));
   }

@@ -11,7 +11,7 @@ import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.GroupStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -46,12 +46,12 @@ public final class RedisKeysHandler {
   /** How many times a name is in memory on its way into the response. */
   private static final int COPIES = 6;
 
-  private final RedisStore store;
+  private final GroupStore store;
   private final Supplier<Bundle> bundles;
   private final LongReads reads;
 
   /** Keys of {@code store}. */
-  public RedisKeysHandler(RedisStore store, Supplier<Bundle> bundles, LongReads reads) {
+  public RedisKeysHandler(GroupStore store, Supplier<Bundle> bundles, LongReads reads) {
     this.store = store;
     this.bundles = bundles;
     this.reads = reads;

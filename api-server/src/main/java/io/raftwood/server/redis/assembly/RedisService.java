@@ -14,9 +14,8 @@ import io.raftwood.raft.RetryKeys;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
 import io.raftwood.redis.pubsub.PubSub;
-import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.KeyedWrites;
-import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.redis.tracking.Invalidator;
@@ -27,7 +26,8 @@ import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.server.redis.session.NodeView;
-import io.raftwood.server.replica.LeaderRedisStore;
+import io.raftwood.server.redis.store.RedisBackend;
+import io.raftwood.server.replica.LeaderReads;
 import io.raftwood.server.route.DataGroupClient;
 import io.raftwood.server.route.DirectoryLocator;
 import io.raftwood.watch.EventFeed;
@@ -44,9 +44,6 @@ public final class RedisService {
   private final PubSub pubSub;
   private final RedisEndpoint endpoint;
 
-  private record WithBlocking(RedisStore store, Optional<Blocking> blocking)
-      implements DelegatingRedisStore {}
-
   /** Starts the thread for blocking calls; binds nothing. */
   public RedisService(
       RedisConfig config,
@@ -62,14 +59,12 @@ public final class RedisService {
     pubSub =
         new PubSub(
             new PubSub.Node(host.name(), host.life(), groups, router, host.events(), host.timer()));
-    RetryKeys keys = new RetryKeys(host.level());
     endpoint =
         new RedisEndpoint(
             settings,
             shared,
-            store(config, keys),
+            backend(config),
             new RedisEndpoint.Pushes(pubSub, invalidator(shared.replies().account())),
-            () -> router.bundle(keys),
             view,
             registry);
   }
@@ -97,17 +92,18 @@ public final class RedisService {
         this::follow);
   }
 
-  private RedisStore store(RedisConfig config, RetryKeys keys) {
-    RedisStore routed =
+  private RedisBackend backend(RedisConfig config) {
+    RetryKeys keys = new RetryKeys(host.level());
+    StorePolicy policy =
+        new StorePolicy(
+            config::mayFlush, config.crossGroupWrites(), config.workMax(), host.level());
+    return new RedisBackend(
         new ReplicatedRedisStore(
-            new KeyedWrites(host.router(), keys),
-            groups,
-            new StorePolicy(
-                config::mayFlush, config.crossGroupWrites(), config.workMax(), host.level()),
-            host.cluster().crossings(),
-            host.mayLackPins());
-    return new WithBlocking(
-        new LeaderRedisStore(routed, host.cluster(), host.replicas()), Optional.of(blocking));
+            new KeyedWrites(host.router(), keys), groups, policy, host.mayLackPins()),
+        new LeaderReads(host.cluster(), host.replicas()),
+        () -> host.router().bundle(keys),
+        Optional.of(blocking),
+        new CrossingCounter(groups, policy, host.cluster().crossings()));
   }
 
   /** The table gets a sixth of the memory for clients, which is a sixteenth of the heap. */

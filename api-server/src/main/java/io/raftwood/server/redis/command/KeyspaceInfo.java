@@ -6,7 +6,6 @@ import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.port.SharedContext;
@@ -14,6 +13,7 @@ import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.store.Dispatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,8 @@ import java.util.concurrent.TimeUnit;
  * call {@code INFO} to see whether a node is alive: so the section is left out rather than awaited
  * for long. It is also left out for a user who may not read, and shows only the user's databases.
  */
-public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node, Sections sections)
+public record KeyspaceInfo(
+    Dispatcher dispatcher, SharedContext shared, NodeView node, Sections sections)
     implements LocalCommand.Body {
 
   private static final long WAIT_SECONDS = 2;
@@ -57,7 +58,9 @@ public record KeyspaceInfo(RedisStore store, SharedContext shared, NodeView node
     LongReads threads = shared.longReads();
     RequestOptions options = shared.options(threads.executor(), Optional.empty());
     return threads
-        .queue(options.deadline(), () -> store.list(new RedisListing.Sizes(), options, bytes -> {}))
+        .queue(
+            options.deadline(),
+            () -> dispatcher.list(new RedisListing.Sizes(), options, bytes -> {}))
         .thenApply(
             done -> Map.of("Keyspace", lines(((RedisReply.Array) done.value()).replies(), shown)))
         .orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)

@@ -3,7 +3,8 @@ package io.raftwood.server.redis.command;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ConnectionStore;
+import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.Session;
@@ -11,13 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Executes the transactions of a connection's commands on the store. */
-public record TransactionRunner(RedisStore store, SharedContext shared) {
+public record TransactionRunner(
+    ConnectionStore store, CrossingCounter crossings, SharedContext shared) {
   /**
    * The store's reply; the future fails with a {@link RedisSyntaxException} if that is an error. It
    * completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
-    store.countTogether("multi", calls);
+    crossings.count("multi", calls);
     return session
         .tracking()
         .store(store)

@@ -66,7 +66,7 @@ public final class BlockingRequests {
     BlockingCall call = BlockingCall.of(request.data().orElseThrow()).orElseThrow();
     session.memory().work().add(Awaited.bytes(call.awaited()));
     BlockedCall blocked =
-        new BlockedCall(context.store().blocking().orElseThrow(), call, new Connection());
+        new BlockedCall(context.backend().blocking().orElseThrow(), call, new Connection());
     waiting = Optional.of(request);
     session.blockedIn(Optional.of(blocked));
     CompletableFuture<BlockingReply> reply = blocked.start();

@@ -15,7 +15,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
@@ -69,9 +69,10 @@ final class DataRequests {
       result.await(listing, () -> sender.send(first, listing));
       return;
     }
-    if (first.blocks() && context.store().blocking().isPresent()) {
+    if (first.blocks() && context.backend().blocking().isPresent()) {
       CompletableFuture<BlockingReply> reply = blocking.start(first);
-      Runnable ended = context.store().countWaiting(first.name(), first.data().orElseThrow());
+      Runnable ended =
+          context.backend().crossings().countWaiting(first.name(), first.data().orElseThrow());
       var unused = reply.whenComplete((done, failure) -> ended.run());
       result.await(reply, () -> replyBlocked(first, reply));
       return;
@@ -162,7 +163,7 @@ final class DataRequests {
     RedisListing listing = (RedisListing) call.data().orElseThrow();
     return threads.start(
         options.deadline(),
-        () -> context.store().list(listing, options, session.memory().work()::add));
+        () -> context.dispatcher().list(listing, options, session.memory().work()::add));
   }
 
   private void ask(ParsedRequest call) {
@@ -207,7 +208,7 @@ final class DataRequests {
   }
 
   private void askTogether(List<ParsedRequest> calls) {
-    Bundle bundle = context.bundles().get();
+    Bundle bundle = context.backend().bundles().get();
     RequestOptions options = context.shared().options(session.executor(), Optional.of(bundle));
     List<CompletableFuture<Replicated<RedisReply>>> replies = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
@@ -271,13 +272,13 @@ final class DataRequests {
     return RedisContext.execute(store(), call.data().orElseThrow(), options);
   }
 
-  private RedisStore store() {
-    return session.tracking().store(context.store());
+  private ConnectionStore store() {
+    return session.tracking().store(context.dispatcher());
   }
 
   /** Tells the split guard of {@code call}, whatever its reply will be. */
   private void count(ParsedRequest call) {
-    context.store().countTogether(call.name(), call.data().orElseThrow());
+    context.backend().crossings().count(call.name(), call.data().orElseThrow());
   }
 
   private RequestOptions alone() {

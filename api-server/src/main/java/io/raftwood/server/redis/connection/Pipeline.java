@@ -11,7 +11,7 @@ import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
-import io.raftwood.server.redis.store.OffloadingStore;
+import io.raftwood.server.redis.store.ReadOffload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -211,7 +211,7 @@ final class Pipeline {
 
   /** Only short reads mix with writes: one of unknown cost would delay all clients' writes. */
   private boolean mixes(ParsedRequest call) {
-    return call.data().filter(data -> data.writes() || OffloadingStore.isShort(data)).isPresent()
+    return call.data().filter(data -> data.writes() || ReadOffload.isShort(data)).isPresent()
         && !call.isAlone()
         && !call.has(CommandFlag.SCRIPT)
         && isAdmitted(call);

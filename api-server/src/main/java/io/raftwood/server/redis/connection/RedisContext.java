@@ -1,7 +1,6 @@
 package io.raftwood.server.redis.connection;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisCommand;
@@ -14,31 +13,32 @@ import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
+import io.raftwood.server.redis.store.Dispatcher;
+import io.raftwood.server.redis.store.RedisBackend;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * What all connections share. Thread-safe.
  *
  * @param shared with HTTP
- * @param bundles creates the bundles that batch consecutive requests
+ * @param backend for bundles, waits and counts; commands go through {@code dispatcher}
  * @param commands those about a connection or the node, by name
  */
 public record RedisContext(
     SharedContext shared,
-    RedisStore store,
-    Supplier<Bundle> bundles,
+    Dispatcher dispatcher,
+    RedisBackend backend,
     Map<String, LocalCommand> commands,
     RedisMetrics metrics,
     SubscriptionFence fence) {
   /** Like {@link RedisStore#execute}, but an exception fails the future: a reply must follow. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
-    return execute(store, command, options);
+    return execute(dispatcher, command, options);
   }
 
   static CompletableFuture<Replicated<RedisReply>> execute(

@@ -2,7 +2,7 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.redis.tracking.TrackedStore;
 import io.raftwood.redis.tracking.Tracker;
@@ -172,7 +172,7 @@ public final class ClientTracking {
   }
 
   /** The store for this connection's next request. */
-  public RedisStore store(RedisStore shared) {
+  public ConnectionStore store(ConnectionStore shared) {
     if (own.isEmpty()) {
       return shared;
     }

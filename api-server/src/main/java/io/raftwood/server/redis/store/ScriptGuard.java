@@ -6,14 +6,11 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.script.Script;
-import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.LockScript;
@@ -25,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A store that pauses a call of a script which has hit a limit, since every replica of the group
- * has spent its time on it. The same script goes on with other keys or arguments.
+ * Pauses a call of a script which has hit a limit, since every replica of the group has spent its
+ * time on it. The same script goes on with other keys or arguments.
  */
-public final class ScriptGuard implements DelegatingRedisStore {
+final class ScriptGuard {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final RedisReply PAUSED =
       new RedisReply.Error(
@@ -55,7 +52,7 @@ public final class ScriptGuard implements DelegatingRedisStore {
   /** When each call's pause began. Reaching a limit takes long, so there are few. */
   private final Map<String, Long> paused = new ConcurrentHashMap<>();
 
-  public ScriptGuard(RedisStore store, LongSupplier nanos, PrometheusRegistry registry) {
+  ScriptGuard(RedisStore store, LongSupplier nanos, PrometheusRegistry registry) {
     this.store = store;
     this.nanos = nanos;
     this.aborted =
@@ -68,17 +65,7 @@ public final class ScriptGuard implements DelegatingRedisStore {
     LIMITS.values().forEach(aborted::initLabelValues);
   }
 
-  @Override
-  public RedisStore store() {
-    return store;
-  }
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> execute(
-      RedisCommand command, RequestOptions options) {
-    if (!(command instanceof GenericCommand script) || !script.has(CommandFlag.SCRIPT)) {
-      return store.execute(command, options);
-    }
+  CompletableFuture<Replicated<RedisReply>> execute(GenericCommand script, RequestOptions options) {
     return isPaused(script)
         ? CompletableFuture.completedFuture(new Replicated<>(PAUSED, -1, false))
         : store.execute(script, options).thenApply(done -> noteLimit(script, done));

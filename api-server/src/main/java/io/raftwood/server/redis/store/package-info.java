@@ -1,5 +1,6 @@
 /**
- * Decorators of {@link io.raftwood.redis.store.RedisStore} on the client's node: threads for long
- * reads, the pause of scripts that hit a limit, and lock scripts below the feature level of Lua.
+ * The route of a data command on the client's node: {@link
+ * io.raftwood.server.redis.store.Dispatcher}, and its steps for long reads, scripts and {@code
+ * RESTORE}.
  */
 package io.raftwood.server.redis.store;

@@ -6,11 +6,9 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.GenericCommand;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -18,8 +16,10 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.FakeRedisStore;
+import io.raftwood.server.redis.TestBackend;
 import io.raftwood.server.redis.command.RedisMetrics;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -28,6 +28,9 @@ import io.raftwood.server.redis.session.ConnectionMemory;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
 import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.store.Dispatcher;
+import io.raftwood.server.redis.store.NodeScripts;
+import io.raftwood.server.redis.store.RedisBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -41,6 +44,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The queue alone, on the test's thread: its client takes replies when it is told to. */
@@ -94,16 +98,7 @@ class RequestQueueTest {
       CompletableFuture<Reply> late = new CompletableFuture<>();
       LocalCommand command =
           new LocalCommand(LocalCommand.form("late", 1), true, (any, arguments) -> late);
-      RedisMetrics metrics =
-          new RedisMetrics(new PrometheusRegistry(), () -> 1, new ExpiryCounts());
-      RedisContext context =
-          new RedisContext(
-              http.shared(),
-              store,
-              store::bundle,
-              Map.of("late", command),
-              metrics,
-              new SubscriptionFence(() -> false));
+      RedisContext context = context(http, new TestBackend(store), Map.of("late", command));
       Session session = session(http);
       AtomicLong resumed = new AtomicLong();
       RequestQueue queue = new RequestQueue(context, session, replies, resumed::incrementAndGet);
@@ -213,26 +208,19 @@ class RequestQueueTest {
   void neighbouringGetsAreReadTogetherAndNeverAheadOfAWrite() throws IOException {
     try (TestServer http = new TestServer(TestServer.settings())) {
       List<Integer> asked = new ArrayList<>();
-      RedisStore leading =
-          new RedisStore() {
-            @Override
-            public CompletableFuture<Replicated<RedisReply>> execute(
-                RedisCommand command, RequestOptions options) {
-              return store.execute(command, options);
-            }
-
-            /** Two at most, and none from a key that is elsewhere. */
-            @Override
-            public List<RedisReply> getByLease(List<Bytes> keys) {
-              asked.add(keys.size());
-              return keys.stream()
-                  .limit(2)
-                  .takeWhile(key -> !key.equals(Bytes.utf8("far")))
-                  .<RedisReply>map(key -> new RedisReply.Status(key.toUtf8()))
-                  .toList();
-            }
+      // Two at most, and none from a key that is elsewhere.
+      Function<List<Bytes>, List<RedisReply>> gets =
+          keys -> {
+            asked.add(keys.size());
+            return keys.stream()
+                .limit(2)
+                .takeWhile(key -> !key.equals(Bytes.utf8("far")))
+                .<RedisReply>map(key -> new RedisReply.Status(key.toUtf8()))
+                .toList();
           };
-      RequestQueue queue = queue(http, leading, session(http));
+      TestBackend leading = new TestBackend(store).leading(gets, read -> Optional.empty());
+      RequestQueue queue =
+          new RequestQueue(context(http, leading, Map.of()), session(http), replies, () -> {});
       for (String call : List.of("GET a", "GET b", "GET c", "SET far 1", "GET far", "GET d")) {
         queue.add(request(call.split(" ")), 0);
       }
@@ -283,16 +271,23 @@ class RequestQueueTest {
   }
 
   private RequestQueue queue(TestServer http, RedisStore asked, Session session) {
-    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, new ExpiryCounts());
-    RedisContext context =
-        new RedisContext(
-            http.shared(),
-            asked,
-            store::bundle,
-            Map.of(),
-            metrics,
-            new SubscriptionFence(() -> false));
-    return new RequestQueue(context, session, replies, () -> {});
+    return new RequestQueue(
+        context(http, new TestBackend(asked), Map.of()), session, replies, () -> {});
+  }
+
+  private RedisContext context(
+      TestServer http, TestBackend asked, Map<String, LocalCommand> commands) {
+    PrometheusRegistry registry = new PrometheusRegistry();
+    RedisBackend backend = asked.build(store::bundle);
+    SharedContext shared = http.shared();
+    return new RedisContext(
+        shared,
+        new Dispatcher(
+            backend, new NodeScripts(), shared.longReads(), shared.replies().account(), registry),
+        backend,
+        commands,
+        new RedisMetrics(registry, () -> 1, new ExpiryCounts()),
+        new SubscriptionFence(() -> false));
   }
 
   private Session session(TestServer http) {

@@ -15,7 +15,6 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.Dialogue;
@@ -37,7 +36,7 @@ class ScriptGuardTest {
   void aCallThatHitALimitPausesForASecond() {
     AtomicLong nanos = new AtomicLong();
     PrometheusRegistry registry = new PrometheusRegistry();
-    RedisStore guard = new ScriptGuard(new InMemoryRedis(), nanos::get, registry);
+    ScriptGuard guard = new ScriptGuard(new InMemoryRedis(), nanos::get, registry);
     String script = "while ARGV[1] do end return 1";
 
     assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(LimitErrors.SCRIPT_STEPS);
@@ -111,9 +110,9 @@ class ScriptGuardTest {
             && transaction.calls().stream().anyMatch(GenericCommand.class::isInstance);
   }
 
-  private static RedisReply call(RedisStore store, String... arguments) {
+  private static RedisReply call(ScriptGuard guard, String... arguments) {
     RedisCommand command =
         CommandTable.parse(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
-    return store.execute(command, TestOptions.INLINE).join().value();
+    return guard.execute((GenericCommand) command, TestOptions.INLINE).join().value();
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.Crossings;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
@@ -12,19 +13,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parts of a request that each need one group, for the split guard. It asks what routing asks
- * before it refuses a request: {@link DividedCommand#isDivisible} and the {@link Footprint}.
+ * Counts the parts of a request that each need one group, for the split guard. It asks what routing
+ * asks before it refuses a request: {@link DividedCommand#isDivisible} and the {@link Footprint}.
  */
-record AtomicParts(KvGroups groups, StorePolicy policy) {
+public record CrossingCounter(KvGroups groups, StorePolicy policy, Crossings crossings) {
+  /** Counts the command {@code name}, if its keys must share a group. */
+  public void count(String name, RedisCommand command) {
+    // Only the replica that runs such a command sees all its keys, and counts it.
+    if (!GenericCommand.findsKeys(name)) {
+      spans(command).forEach(span -> crossings.count(name, span));
+    }
+  }
+
+  /** Like {@link #count} for a blocking call; the result must be run when that ends. */
+  public Runnable countWaiting(String name, RedisCommand command) {
+    return spans(command).stream()
+        .findAny()
+        .map(span -> crossings.countWaiting(name, span))
+        .orElse(() -> {});
+  }
+
   /** The spans of the parts that work now. A split cannot break what is refused already. */
-  List<SlotSpan> of(RedisCommand command) {
+  private List<SlotSpan> spans(RedisCommand command) {
     if (!(command instanceof RedisTransaction) && !hasSeveralKeys(command)) {
       return List.of();
     }
     return parts(command).stream()
         .filter(
             part -> groups.groups().size() <= 1 || new KeyRoute(groups, part).slots().isPresent())
-        .map(AtomicParts::span)
+        .map(CrossingCounter::span)
         .toList();
   }
 
@@ -48,7 +65,7 @@ record AtomicParts(KvGroups groups, StorePolicy policy) {
       return List.of(rest);
     }
     List<RedisCommand> parts =
-        new ArrayList<>(calls.stream().filter(AtomicParts::hasSeveralKeys).toList());
+        new ArrayList<>(calls.stream().filter(CrossingCounter::hasSeveralKeys).toList());
     // Calls without keys stay with the first one that has some.
     List<RedisCommand> first =
         new ArrayList<>(

@@ -20,24 +20,21 @@ import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.rdb.RestoredValue;
-import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Reservation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
- * A store that checks and decodes the payloads of {@code RESTORE}, so that the log never holds RDB.
- * A small one is decoded in place, and can share its log entry; others on a thread for long reads.
+ * Checks and decodes the payloads of {@code RESTORE}, so that the log never holds RDB. A small one
+ * is decoded in place, and can share its log entry; others on a thread for long reads.
  *
  * @param memory is charged for a decoded value until its reply: it can far exceed its request
  */
-public record RestoringStore(RedisStore store, LongReads threads, ByteBudget memory)
-    implements DelegatingRedisStore {
+record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
   private static final int PAYLOAD_AT = 3;
   private static final int SMALL_BYTES = 16 << 10;
 
@@ -47,12 +44,7 @@ public record RestoringStore(RedisStore store, LongReads threads, ByteBudget mem
   /** The value, and its copy in the log entry. */
   private static final long COPIES = 2;
 
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> execute(
-      RedisCommand command, RequestOptions options) {
-    if (!restores(command)) {
-      return store.execute(command, options);
-    }
+  CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
     if (command instanceof GenericCommand restore && payload(restore).length() <= SMALL_BYTES) {
       try {
         return executeSmall(restore, options);
@@ -65,17 +57,9 @@ public record RestoringStore(RedisStore store, LongReads threads, ByteBudget mem
     return executeApart(command, options);
   }
 
-  @Override
-  public CompletableFuture<Optional<List<RedisReply>>> executeRun(
-      List<RedisCommand> run, RequestOptions options) {
-    return run.stream().anyMatch(RestoringStore::restores)
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : store.executeRun(run, options);
-  }
-
-  private static boolean restores(RedisCommand command) {
+  static boolean restores(RedisCommand command) {
     return command instanceof RedisTransaction transaction
-        ? transaction.calls().stream().anyMatch(RestoringStore::restores)
+        ? transaction.calls().stream().anyMatch(RestoreRequests::restores)
         : command.has(CommandFlag.DUMP_PAYLOAD);
   }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lock's script can be loaded and looked up by every user, at every level, also in MULTI. */
-class NodeScriptStoreTest {
+class ScriptRequestsTest {
   private static final String LOCK =
       "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
   private static final String SHA = LockScript.digest(Bytes.utf8(LOCK));

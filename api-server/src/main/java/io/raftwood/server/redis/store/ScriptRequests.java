@@ -9,7 +9,6 @@ import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.redis.session.Failures;
@@ -20,17 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A store in which the scripts of locks work where the groups cannot take them: below the feature
- * level of Lua, and in a transaction when there are several groups.
+ * Sends the commands about scripts, so that the scripts of locks work where the groups cannot take
+ * them: below the feature level of Lua, and in a transaction when there are several groups.
  */
-public record NodeScriptStore(RedisStore store, NodeScripts scripts)
-    implements DelegatingRedisStore {
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> execute(
-      RedisCommand command, RequestOptions options) {
-    if (!isOfScripts(command)) {
-      return store.execute(command, options);
-    }
+record ScriptRequests(RedisStore store, NodeScripts scripts) {
+  CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
     RedisCommand sent = scripts.withTexts(command);
     return (sent instanceof RedisTransaction transaction
             ? transaction(transaction, options)
@@ -38,9 +31,9 @@ public record NodeScriptStore(RedisStore store, NodeScripts scripts)
         .thenApply(done -> local(scripts.amend(sent, done.value())));
   }
 
-  private static boolean isOfScripts(RedisCommand command) {
+  static boolean isOfScripts(RedisCommand command) {
     return command instanceof RedisTransaction transaction
-        ? transaction.calls().stream().anyMatch(NodeScriptStore::isOfScripts)
+        ? transaction.calls().stream().anyMatch(ScriptRequests::isOfScripts)
         : command.has(CommandFlag.SCRIPT) || command.has(CommandFlag.ALL_GROUPS);
   }
 
@@ -56,14 +49,14 @@ public record NodeScriptStore(RedisStore store, NodeScripts scripts)
         () ->
             new LockScriptFallback(store, scripts)
                 .execute(command.invocation().arguments(), options)
-                .map(done -> done.thenApply(NodeScriptStore::local))
+                .map(done -> done.thenApply(ScriptRequests::local))
                 .orElse(reply));
   }
 
   private CompletableFuture<Replicated<RedisReply>> transaction(
       RedisTransaction transaction, RequestOptions options) {
     CompletableFuture<Replicated<RedisReply>> reply = store.execute(transaction, options);
-    if (transaction.calls().stream().noneMatch(NodeScriptStore::prepares)) {
+    if (transaction.calls().stream().noneMatch(ScriptRequests::prepares)) {
       return reply;
     }
     return belowLevel(reply, () -> inParts(transaction, options))

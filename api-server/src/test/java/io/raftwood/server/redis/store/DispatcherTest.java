@@ -3,7 +3,10 @@ package io.raftwood.server.redis.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -15,10 +18,12 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
-import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.client.LongReads;
+import io.raftwood.server.redis.FakeRedisStore;
+import io.raftwood.server.redis.TestBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,11 +34,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class OffloadingStoreTest {
+class DispatcherTest {
   private static final RequestOptions OPTIONS =
       new RequestOptions(
           ReadConsistency.LEASE,
@@ -43,6 +49,7 @@ class OffloadingStoreTest {
           Runnable::run);
 
   private final LongReads threads = new LongReads();
+  private final NodeScripts scripts = new NodeScripts();
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
 
   @AfterEach
@@ -51,15 +58,24 @@ class OffloadingStoreTest {
   }
 
   /** Everything about objects is long. */
-  private final RedisStore store =
-      new OffloadingStore(
-          (command, options) -> {
-            boolean brief = command instanceof RedisRead.IfShort;
-            asked.add((brief ? "brief " : "whole ") + Thread.currentThread().getName());
-            RedisReply reply = brief ? RedisErrors.LONG : RedisReply.OK;
-            return CompletableFuture.completedFuture(new Replicated<>(reply, 1, false));
-          },
-          threads);
+  private final RedisStore groups =
+      (command, options) -> {
+        boolean brief = command instanceof RedisRead.IfShort;
+        asked.add((brief ? "brief " : "whole ") + Thread.currentThread().getName());
+        RedisReply reply = brief ? RedisErrors.LONG : RedisReply.OK;
+        return CompletableFuture.completedFuture(new Replicated<>(reply, 1, false));
+      };
+
+  private final RedisStore store = dispatcher(new TestBackend(groups));
+
+  private Dispatcher dispatcher(TestBackend backend) {
+    return new Dispatcher(
+        backend.build(new FakeRedisStore()::bundle),
+        scripts,
+        threads,
+        new ByteBudget(1 << 20),
+        new PrometheusRegistry());
+  }
 
   private static RedisCommand command(String call) {
     return RedisSyntax.read(Stream.of(call.split(" ")).map(Bytes::utf8).toList()).orElseThrow();
@@ -80,10 +96,10 @@ class OffloadingStoreTest {
   void longRepliesDoNotPileUpBeforeTheirThread() throws InterruptedException {
     RedisReply reply = new RedisReply.Bulk(Bytes.wrap(new byte[20 << 20]));
     RedisStore patient =
-        new OffloadingStore(
-            (command, options) ->
-                CompletableFuture.completedFuture(new Replicated<>(reply, 1, false)),
-            threads);
+        dispatcher(
+            new TestBackend(
+                (command, options) ->
+                    CompletableFuture.completedFuture(new Replicated<>(reply, 1, false))));
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     RequestOptions busy =
         new RequestOptions(
@@ -104,7 +120,7 @@ class OffloadingStoreTest {
     while (keys.size() < watched) {
       keys.put(new Watched(0, Bytes.utf8("k" + keys.size())), 0L);
     }
-    List<RedisCommand> commands = Stream.of(calls).map(OffloadingStoreTest::command).toList();
+    List<RedisCommand> commands = Stream.of(calls).map(DispatcherTest::command).toList();
     store.execute(new RedisTransaction(keys, commands), OPTIONS).join();
   }
 
@@ -122,6 +138,26 @@ class OffloadingStoreTest {
   }
 
   @Test
+  void aTransactionTakesTheStepsOfAllItsCalls() {
+    InMemoryRedis redis = new InMemoryRedis();
+    redis.call("set", "k", "v");
+    Bytes payload = ((RedisReply.Bulk) redis.call("dump", "k")).value();
+    RedisCommand restore =
+        CommandTable.parse(
+                List.of(Bytes.utf8("restore"), Bytes.utf8("lock"), Bytes.utf8("0"), payload))
+            .orElseThrow();
+    String sha = scripts.keep(Bytes.utf8("return redis.call('get',KEYS[1])"));
+    RedisCommand script =
+        CommandTable.parse(Stream.of("evalsha", sha, "1", "lock").map(Bytes::utf8).toList())
+            .orElseThrow();
+    RedisCommand both = new RedisTransaction(Map.of(), List.of(restore, script));
+
+    assertThat(dispatcher(new TestBackend(redis)).execute(both, OPTIONS).join().value())
+        .isEqualTo(
+            new RedisReply.Array(List.of(RedisReply.OK, new RedisReply.Bulk(Bytes.utf8("v")))));
+  }
+
+  @Test
   void whatIsShortForCertainIsAskedAtOnce() {
     String here = Thread.currentThread().getName();
     for (String call : List.of("hget h f", "hlen h", "hset h f v", "get k")) {
@@ -132,17 +168,13 @@ class OffloadingStoreTest {
 
   @Test
   void theLeaderReadsOnTheSpotUnlessThatTakesLong() {
-    record Leading(RedisStore store) implements DelegatingRedisStore {
-      @Override
-      public Optional<RedisReply> readByLease(RedisCommand command) {
-        return Optional.of(
-            RedisTransaction.keys(command).contains(Bytes.utf8("long"))
-                ? RedisErrors.LONG
-                : RedisReply.NIL);
-      }
-    }
-    RedisStore leading =
-        new OffloadingStore(new Leading(((OffloadingStore) store).store()), threads);
+    Function<RedisCommand, Optional<RedisReply>> reads =
+        read ->
+            Optional.of(
+                RedisTransaction.keys(read).contains(Bytes.utf8("long"))
+                    ? RedisErrors.LONG
+                    : RedisReply.NIL);
+    RedisStore leading = dispatcher(new TestBackend(groups).leading(keys -> List.of(), reads));
     for (String call : List.of("hgetall", "mget" + " k".repeat(100))) {
       assertThat(leading.execute(command(call + " short"), OPTIONS).join().value())
           .isEqualTo(RedisReply.NIL);

@@ -12,8 +12,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisMachine;
-import io.raftwood.redis.store.DelegatingRedisStore;
-import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.LeaseReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -22,24 +21,21 @@ import java.util.function.Function;
 /**
  * Reads strings and small objects straight from the replicas that lead on this node. A pipeline of
  * {@code GET} then checks the lease once, and neither its requests nor their replies are encoded.
- *
- * @param store executes everything else
  */
-public record LeaderRedisStore(
-    RedisStore store, ClusterDirectory cluster, Function<String, Optional<JRaftGroup>> replicas)
-    implements DelegatingRedisStore {
+public record LeaderReads(ClusterDirectory cluster, Function<String, Optional<JRaftGroup>> replicas)
+    implements LeaseReads {
   /** After values of this total size, the client must get a chance to read them. */
   private static final int BYTES_AT_ONCE = 16 << 10;
 
   @Override
-  public List<RedisReply> getByLease(List<Bytes> keys) {
+  public List<RedisReply> get(List<Bytes> keys) {
     return byLease(
             0, keys, (state, own) -> Optional.of(RedisMachine.get(state, own, BYTES_AT_ONCE)))
         .orElse(List.of());
   }
 
   @Override
-  public Optional<RedisReply> readByLease(RedisCommand command) {
+  public Optional<RedisReply> read(RedisCommand command) {
     if (!(InDatabase.unwrap(command) instanceof RedisRead read)
         || !RedisMachine.isShort(read)
         || read.keys().isEmpty()) {

@@ -1,0 +1,22 @@
+package io.raftwood.server.redis.store;
+
+import io.raftwood.raft.Bundle;
+import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.store.CrossingCounter;
+import io.raftwood.redis.store.GroupStore;
+import io.raftwood.redis.store.LeaseReads;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a Redis endpoint serves its data commands with.
+ *
+ * @param bundles creates the bundles that batch consecutive requests
+ * @param blocking where blocking calls wait; without it they reply at once, as in a transaction
+ */
+public record RedisBackend(
+    GroupStore groups,
+    LeaseReads leases,
+    Supplier<Bundle> bundles,
+    Optional<Blocking> blocking,
+    CrossingCounter crossings) {}
