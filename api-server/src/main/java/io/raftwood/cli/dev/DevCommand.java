@@ -51,6 +51,7 @@ public final class DevCommand implements Runnable {
   private static final Duration WATCH = Duration.ofMillis(300);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 
+  private final PortClaims claims = new PortClaims();
   private final CliContext context;
   private final NodeClient client = new NodeClient();
 
@@ -132,12 +133,20 @@ public final class DevCommand implements Runnable {
 
   @Override
   public void run() {
-    DevCluster cluster = prepare();
+    try {
+      run(prepare());
+    } finally {
+      claims.release();
+    }
+  }
+
+  private void run(DevCluster cluster) {
     DevProcesses processes = new DevProcesses(context.launch().get());
     StopOnExit stopOnExit = new StopOnExit(cluster.nodes(), err());
     boolean left = false;
     try {
       startAll(cluster.nodes(), processes);
+      claims.release();
       printTable(cluster);
       printRequests(cluster);
       left = detach;
@@ -255,12 +264,12 @@ public final class DevCommand implements Runnable {
     boolean kept = old.isPresent();
     DevProcesses.requireFreePorts(cluster.nodes(), () -> otherPorts(wanted, kept));
     discarded.ifPresent(DevCluster::delete);
-    redisPorts = DevRedisPorts.REDIS.choose(cluster, firstRedisPort, err());
+    redisPorts = DevRedisPorts.REDIS.choose(cluster, firstRedisPort, claims::tryClaim, err());
     cluster.write(
         context.environment(),
         flags,
         redisPorts,
-        DevRedisPorts.besides(redisPorts, cluster, firstSentinelPort, err()));
+        DevRedisPorts.besides(redisPorts, cluster, firstSentinelPort, claims::tryClaim, err()));
     return cluster;
   }
 

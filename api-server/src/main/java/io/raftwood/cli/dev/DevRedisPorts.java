@@ -56,16 +56,21 @@ enum DevRedisPorts {
     return Optional.empty();
   }
 
-  /** Assigns ports from {@code first} on (0 = none); reports those in use to {@code err}. */
-  Map<String, Integer> choose(DevCluster cluster, int first, PrintWriter err) {
-    return choose(cluster, first, name -> true, List.of(), err);
+  /** Assigns ports from {@code first} on (0 = none); reports those that {@code claim} refuses. */
+  Map<String, Integer> choose(
+      DevCluster cluster, int first, Predicate<Endpoint> claim, PrintWriter err) {
+    return choose(cluster, first, name -> true, List.of(), claim, err);
   }
 
   /** Assigns Sentinel ports, to the nodes that have one of the {@code redis} ports. */
   static Map<String, Integer> besides(
-      Map<String, Integer> redis, DevCluster cluster, int first, PrintWriter err) {
+      Map<String, Integer> redis,
+      DevCluster cluster,
+      int first,
+      Predicate<Endpoint> claim,
+      PrintWriter err) {
     return SENTINEL.choose(
-        cluster, first, name -> redis.getOrDefault(name, 0) > 0, redis.values(), err);
+        cluster, first, name -> redis.getOrDefault(name, 0) > 0, redis.values(), claim, err);
   }
 
   private Map<String, Integer> choose(
@@ -73,6 +78,7 @@ enum DevRedisPorts {
       int first,
       Predicate<String> wants,
       Collection<Integer> taken,
+      Predicate<Endpoint> claim,
       PrintWriter err) {
     Map<String, Integer> chosen = new LinkedHashMap<>();
     if (first == 0) {
@@ -81,7 +87,9 @@ enum DevRedisPorts {
     }
     int port = first;
     for (DevNode node : cluster.nodes()) {
-      if (wants.test(node.name()) && !taken.contains(port) && isUsable(cluster, node, port)) {
+      if (wants.test(node.name())
+          && !taken.contains(port)
+          && isUsable(cluster, node, port, claim)) {
         chosen.put(node.name(), port);
       } else if (wants.test(node.name())) {
         err.println(node.name() + " has no " + what + ": " + port + " is taken; see " + option);
@@ -91,13 +99,14 @@ enum DevRedisPorts {
     return chosen;
   }
 
-  private static boolean isUsable(DevCluster cluster, DevNode node, int port) {
+  private static boolean isUsable(
+      DevCluster cluster, DevNode node, int port, Predicate<Endpoint> claim) {
     boolean ofCluster =
         cluster.nodes().stream()
             .anyMatch(
                 other -> other.node().http().port() == port || other.node().raft().port() == port);
     return !ofCluster
         && port <= 65_535
-        && DevProcesses.isFree(new Endpoint(node.node().http().host(), port));
+        && claim.test(new Endpoint(node.node().http().host(), port));
   }
 }

@@ -3,8 +3,15 @@ package io.raftwood.cli.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.RaftwoodMain;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.node.CliContext;
+import io.raftwood.cli.node.NodeLaunch;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +78,11 @@ class DevPortsTest {
   void thatThereIsToBeNoPortForRedisIsRemembered() {
     DevCluster cluster = DevCluster.plan(directory, new DevCluster.Shape(2, 1, 10_000, 10_100));
     PrintWriter err = new PrintWriter(Writer.nullWriter());
-    cluster.write(Map.of(), List.of(), DevRedisPorts.REDIS.choose(cluster, 0, err), Map.of());
+    cluster.write(
+        Map.of(),
+        List.of(),
+        DevRedisPorts.REDIS.choose(cluster, 0, DevProcesses::isFree, err),
+        Map.of());
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isZero();
     cluster.write(Map.of(), List.of(), Map.of("n2", 12_001), Map.of());
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(12_000);
@@ -83,7 +95,46 @@ class DevPortsTest {
     DevCluster cluster = DevCluster.plan(directory, new DevCluster.Shape(3, 1, 10_000, 10_100));
     Map<String, Integer> redis = Map.of("n1", 12_000, "n3", 12_002);
     PrintWriter err = new PrintWriter(Writer.nullWriter());
-    assertThat(DevRedisPorts.besides(redis, cluster, 12_002, err)).isEqualTo(Map.of("n3", 12_004));
+    assertThat(DevRedisPorts.besides(redis, cluster, 12_002, DevProcesses::isFree, err))
+        .isEqualTo(Map.of("n3", 12_004));
+  }
+
+  @Test
+  void aClusterLeavesThePortsThatAnotherHasChosenButNotBoundYet() throws IOException {
+    prepare(
+        10_000,
+        12_000,
+        () -> {
+          assertThat(prepare(10_010, 12_010, () -> {}))
+              .contains("n1 has no Sentinel port: 12100 is taken");
+          assertThat(prepare(10_020, 12_000, () -> {}))
+              .contains("n1 has no port for Redis clients: 12000 is taken");
+        });
+    assertThat(Files.readString(directory.resolve("10000/n1.yaml"))).contains("'12000'", "'12100'");
+    assertThat(Files.readString(directory.resolve("10010/n1.yaml"))).doesNotContain("'12100'");
+
+    prepare(10_030, 12_000, () -> {});
+    assertThat(Files.readString(directory.resolve("10030/n1.yaml"))).contains("'12000'", "'12100'");
+  }
+
+  /**
+   * Runs {@code dev} until it would launch its node, then {@code meanwhile}; returns its output.
+   */
+  private String prepare(int http, int redis, Runnable meanwhile) {
+    Supplier<NodeLaunch> launch =
+        () -> {
+          meanwhile.run();
+          throw new CommandFailedException(ExitCode.FAILED, "not launched");
+        };
+    String line =
+        "dev --nodes 1 --http-port %d --raft-port %d --redis-port %d --sentinel-port 12100 --data %s"
+            .formatted(http, http + 100, redis, directory.resolve("" + http));
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
+    new RaftwoodMain(new CliContext(config -> 0, launch, Map.of(), StandardStreams.ofProcess()))
+        .execute(out, out, line.split(" "));
+    assertThat(output.toString()).contains("not launched");
+    return output.toString();
   }
 
   private CliRun dev(int http, int raft) {
