@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.NameRule;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.PeerId;
 import java.util.Optional;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 
 /** The fields that the formats of cluster and membership share ({@code docs/internals/formats}). */
 public final class ClusterFields {
-  private static final Pattern NAME_FORM = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final Pattern INCARNATION = Pattern.compile("[0-9a-f]{32}");
   private static final int ID_BYTES = 16;
 
@@ -55,7 +55,7 @@ public final class ClusterFields {
    * @throws IllegalArgumentException when {@code name} has another form
    */
   public static void checkName(String name) {
-    if (!NAME_FORM.matcher(name).matches()) {
+    if (!NameRule.NODE.allows(name)) {
       throw new IllegalArgumentException(
           "node name '" + name + "' is not 1..64 characters of A-Z a-z 0-9 _ . -");
     }

@@ -1,5 +1,6 @@
 package io.raftwood.tls;
 
+import io.raftwood.bytes.NameRule;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.stream.Stream;
 
 /** A cluster's own certificate authority. Its key can issue node and user certificates. */
 public final class CertificateAuthority {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
   private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?";
   private static final Pattern HOST = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
@@ -28,7 +28,8 @@ public final class CertificateAuthority {
    */
   public static CertificateAuthority create(String name, Validity validity) {
     List<String> extensions = List.of("bc:c=ca:true,pathlen:0", "ku:c=keyCertSign,cRLSign");
-    return new CertificateAuthority(Keytool.selfSigned(checked(name), extensions, validity));
+    return new CertificateAuthority(
+        Keytool.selfSigned(checked(NameRule.NODE, name), extensions, validity));
   }
 
   /**
@@ -56,7 +57,8 @@ public final class CertificateAuthority {
    * @throws BadCertificateException when {@code name} cannot stand in a certificate
    */
   public IssuedCertificate node(String name, List<String> addresses, Validity validity) {
-    List<String> names = new ArrayList<>(List.of("uri:" + CertificateNames.nodeUri(checked(name))));
+    List<String> names =
+        new ArrayList<>(List.of("uri:" + CertificateNames.nodeUri(checked(NameRule.NODE, name))));
     addresses.forEach(
         address -> names.add((IPV4.matcher(address).matches() ? "ip:" : "dns:") + address));
     return issue(name, names, "serverAuth,clientAuth", validity);
@@ -68,7 +70,7 @@ public final class CertificateAuthority {
    * @throws BadCertificateException when {@code user} cannot stand in a certificate
    */
   public IssuedCertificate client(String user, Validity validity) {
-    List<String> names = List.of("uri:" + CertificateNames.clientUri(checked(user)));
+    List<String> names = List.of("uri:" + CertificateNames.clientUri(checked(NameRule.USER, user)));
     return issue(user, names, "clientAuth", validity);
   }
 
@@ -100,18 +102,18 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Checks that {@code name} of a node or user can stand in a certificate.
+   * Checks that {@code user} can stand in a certificate.
    *
    * @throws BadCertificateException when it cannot
    */
-  public static void requireName(String name) {
-    checked(name);
+  public static void requireUser(String user) {
+    checked(NameRule.USER, user);
   }
 
-  private static String checked(String name) {
-    if (!NAME.matcher(name).matches()) {
+  private static String checked(NameRule rule, String name) {
+    if (!rule.allows(name)) {
       throw new BadCertificateException(
-          "'" + name + "' cannot be used in a certificate; allowed: 1..64 characters A-Za-z0-9_.-");
+          "'" + name + "' cannot be used in a certificate; allowed: " + rule.text());
     }
     return name;
   }

@@ -42,7 +42,7 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
     List<PlannedNode> planned = PlannedNode.parse(nodes, List.of(), redisPort);
     List<InitialNode> initial = planned.stream().map(PlannedNode::node).toList();
     try {
-      CertificateAuthority.requireName(user);
+      CertificateAuthority.requireUser(user);
       return new NewCluster(
           new ClusterConfig(Optional.of(name), initial, dataGroups), planned, user);
     } catch (BadCertificateException | ConfigException e) {

@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.bytes.NameRule;
 import io.raftwood.cluster.user.UserRecord;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public record AuthConfig(SettingValues values) {
   public static final Setting<String> APP_USER =
       SECTION.add(
           "auth.app-user",
-          SettingTypes.text("1..64 characters A-Za-z0-9_.@-", UserRecord::isName),
+          SettingTypes.text(NameRule.USER.text(), UserRecord::isName),
           "default",
           "The user that auth.app-password-file creates. A Redis client that sends only a password"
               + " logs in as default.");

@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.bytes.NameRule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public record ClusterConfig(SettingValues values) {
   public static final Setting<Optional<String>> NAME =
       SECTION.add(
           "cluster.name",
-          SettingTypes.optionalText("1..64 characters A-Za-z0-9_.-, or empty", InitialNode::isName),
+          SettingTypes.optionalText(NameRule.NODE.text() + ", or empty", InitialNode::isName),
           "",
           "Display name of the cluster. Nodes do not use it.");
 

@@ -1,6 +1,6 @@
 package io.raftwood.server.config;
 
-import java.util.regex.Pattern;
+import io.raftwood.bytes.NameRule;
 
 /**
  * One of the initial nodes of a new cluster.
@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
  * @param raft where the other nodes reach it; it binds to exactly this address
  */
 public record InitialNode(String name, Endpoint http, Endpoint raft) {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
 
   public InitialNode {
     if (!isName(name)) {
-      throw new ConfigException("'" + name + "' is not a name of 1..64 characters A-Za-z0-9_.-");
+      throw new ConfigException("'" + name + "' is not a name of " + NameRule.NODE.text());
     }
   }
 
@@ -37,7 +36,7 @@ public record InitialNode(String name, Endpoint http, Endpoint raft) {
 
   /** Whether {@code text} can name a node. */
   static boolean isName(String text) {
-    return NAME.matcher(text).matches();
+    return NameRule.NODE.allows(text);
   }
 
   /** The form that {@link #parse} reads. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.bytes.NameRule;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -10,7 +11,7 @@ public record NodeConfig(SettingValues values) {
   public static final Setting<String> NAME =
       SECTION.add(
           "node.name",
-          SettingTypes.text("1..64 characters A-Za-z0-9_.-", InitialNode::isName),
+          SettingTypes.text(NameRule.NODE.text(), InitialNode::isName),
           "n1",
           "The node's name, unique in the cluster. It cannot be changed later.");
 

@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.bytes.NameRule;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ public record RedisConfig(SettingValues values) {
   public static final Setting<String> MASTER_NAME =
       SECTION.add(
           "redis.master-name",
-          SettingTypes.text("1..64 characters A-Za-z0-9_.-", InitialNode::isName),
+          SettingTypes.text(NameRule.NODE.text(), InitialNode::isName),
           "mymaster",
           "The name of the master on the Sentinel ports. Must be the same on all nodes.");
 

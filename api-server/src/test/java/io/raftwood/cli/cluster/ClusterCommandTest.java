@@ -217,6 +217,17 @@ class ClusterCommandTest {
   }
 
   @Test
+  void theClientCertificateFollowsTheRuleForUserNames() {
+    String out = dir + "/new";
+    CliRun refused = cluster("new", "--nodes", "n1=a", "--client", "a,b", "--out", out);
+    assertThat(refused.exitCode()).isEqualTo(2);
+
+    CliRun run = cluster("new", "--nodes", "n1=a", "--client", "ops@example.org", "--out", out);
+    assertThat(run.err()).isEmpty();
+    assertThat(cluster("renew", out, "--client").out()).contains("user ops@example.org, until");
+  }
+
+  @Test
   void whatIsThereIsNotWrittenOver() throws IOException {
     Path cluster = copy();
     Map<Path, String> before = contents(cluster);

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,16 @@ class ClientCertificatesTest {
     assertThat(status(TestCertificates.client("anna"), "GET", READ, other))
         .as("a password that is given counts")
         .isEqualTo(401);
+  }
+
+  @Test
+  void aCertificateCanNameAnyUser() throws IOException {
+    user("root", Role.ADMIN);
+    for (String name : List.of("anna@example.org", "@-_.@")) {
+      user(name, Role.READ);
+      assertThat(status(TestCertificates.client(name), "GET", READ)).isEqualTo(200);
+    }
+    assertThat(status(TestCertificates.client("anna"), "GET", READ)).isEqualTo(401);
   }
 
   @Test

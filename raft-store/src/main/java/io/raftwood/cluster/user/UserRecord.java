@@ -1,10 +1,10 @@
 package io.raftwood.cluster.user;
 
+import io.raftwood.bytes.NameRule;
 import io.raftwood.kv.DatabaseSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * A user of the HTTP and Redis ports.
@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  */
 public record UserRecord(
     String name, Set<Role> roles, DatabaseSet databases, PasswordHash password, long version) {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.@-]{1,64}");
 
   public UserRecord {
     checkName(name);
@@ -31,7 +30,7 @@ public record UserRecord(
   }
 
   public static boolean isName(String name) {
-    return NAME.matcher(name).matches();
+    return NameRule.USER.allows(name);
   }
 
   public boolean may(Role role) {

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.admin;
 
+import io.raftwood.bytes.NameRule;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -20,7 +21,7 @@ final class AdminParameters {
   /** The value of {@code node}: a well-formed node name, whether or not that node exists. */
   static String nodeName(ApiExchange call) {
     String name = required(call, "node");
-    if (!name.matches("[A-Za-z0-9_.-]{1,64}")) {
+    if (!NameRule.NODE.allows(name)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "node");
     }
     return name;
