@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.memory.NominalHeap;
 import java.io.IOException;
 import java.io.InputStream;
@@ -219,6 +220,17 @@ class LauncherTest {
     // G1 reports the whole of -Xmx as its maximum.
     assertThat(said(variable + " JDK_JAVA_OPTIONS=-XX:+UseG1GC bash raftwood server heap"))
         .contains("nominal " + nominal + ", max " + max + "\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {64, 2560})
+  void theSmallestHeapAndTheReserveAreThoseOfTheMemoryPlan(long mib) throws IOException {
+    long histories = MemoryPlan.WATCH_HISTORY.bytes() + MemoryPlan.EVENT_HISTORY.bytes();
+    long nominal = Math.max(mib << 20, MemoryPlan.BASE_HEAP_BYTES + histories);
+    String call = "RAFTWOOD_HEAP=%sm JDK_JAVA_OPTIONS=-XX:+UseG1GC bash raftwood server heap";
+    assertThat(said(call.formatted(mib)))
+        .contains(
+            "nominal %s, max %s\n".formatted(nominal >> 20, MemoryPlan.maxHeap(nominal) >> 20));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.raftwood.change;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class SharedBudget {
   /**
    * How much more the rings may take while a reader {@linkplain ChangeRing#hold holds} the oldest
-   * change. With the smallest budget, that is enough for the events of any commit.
+   * change.
    */
-  static final long OVERDRAFT_BYTES = 32 << 20;
+  static final long OVERDRAFT_BYTES = MemoryPlan.UNREAD_EVENTS.bytes();
 
   private final long bytesMax;
   private final AtomicLong clock = new AtomicLong();

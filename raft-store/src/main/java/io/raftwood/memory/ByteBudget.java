@@ -25,14 +25,6 @@ public final class ByteBudget {
     this.account = account;
   }
 
-  /**
-   * The account for all memory held on behalf of clients. The rest of the heap is for caches, and
-   * for replicating and applying the largest entry.
-   */
-  public static ByteBudget ofHeap(long heapBytes) {
-    return new ByteBudget(heapBytes / 8 * 3);
-  }
-
   /** A budget of at most {@code most} bytes within this one. */
   public ByteBudget part(long most) {
     return new ByteBudget(most, Optional.of(this));

@@ -1,8 +1,8 @@
 package io.raftwood.memory;
 
 /**
- * The heap size from which all memory budgets are derived. Their sum exceeds it, so the launcher
- * adds a reserve to {@code -Xmx}, which must not enlarge them in turn.
+ * The heap size from which the {@link MemoryPlan} derives the budgets. Their sum exceeds it, so the
+ * launcher adds a reserve to {@code -Xmx}, which must not enlarge them in turn.
  */
 public final class NominalHeap {
   /** Without the launcher's reserve, the maximum heap. */

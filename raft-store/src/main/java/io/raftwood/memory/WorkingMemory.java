@@ -18,11 +18,6 @@ import java.util.concurrent.CompletableFuture;
  * node or other work that may need one.
  */
 public final class WorkingMemory {
-  /** What the heaviest script or transaction takes, with the garbage collector's rounding. */
-  private static final long SLOT_BYTES = 320L << 20;
-
-  /** The row caches and the watch history, with default settings. */
-  private static final long CACHE_BYTES = 152L << 20;
 
   /** The heap belongs to the process, so its nodes share this too. */
   public static final WorkingMemory OF_PROCESS = ofHeap(NominalHeap.BYTES);
@@ -69,10 +64,8 @@ public final class WorkingMemory {
     }
   }
 
-  /** Clients have three eighths of the heap, the pool a sixteenth. */
   static WorkingMemory ofHeap(long heapBytes) {
-    long pool = heapBytes / 16;
-    return new WorkingMemory(pool, (int) ((heapBytes / 8 * 5 - pool - CACHE_BYTES) / SLOT_BYTES));
+    return new WorkingMemory(MemoryPlan.WORKING_POOL.bytes(heapBytes), MemoryPlan.slots(heapBytes));
   }
 
   /** How many heavy requests run at once. */

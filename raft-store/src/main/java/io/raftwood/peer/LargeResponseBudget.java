@@ -1,6 +1,7 @@
 package io.raftwood.peer;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryPlan;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -17,8 +18,7 @@ public final class LargeResponseBudget {
   /** Smaller replies do not count. */
   static final int LONG_BYTES = 64 << 10;
 
-  /** Two of the largest values with their framing: one is sent while the next is read. */
-  static final int BYTES_MAX = 65 << 20;
+  static final int BYTES_MAX = Math.toIntExact(MemoryPlan.SENT_RESPONSES.bytes());
 
   /** Further waiters are refused at once. */
   static final int WAITING_MAX = 256;

@@ -1,6 +1,7 @@
 package io.raftwood.routing;
 
 import io.raftwood.concurrent.Futures;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
@@ -22,8 +23,7 @@ final class LargeCommands {
   /** Smaller commands are not counted: the proposal queue bounds them. */
   static final int LARGE_BYTES = 1 << 20;
 
-  /** One command of the largest value, or many smaller ones. */
-  static final long BYTES_MAX = 32L << 20;
+  static final long BYTES_MAX = MemoryPlan.LARGE_COMMANDS.bytes();
 
   private final ScheduledExecutorService timer;
   private final Queue<Waiting<?>> waiting = new ArrayDeque<>();

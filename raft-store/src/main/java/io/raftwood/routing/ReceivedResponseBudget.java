@@ -1,6 +1,7 @@
 package io.raftwood.routing;
 
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.raft.failure.OverloadedException;
 
@@ -9,10 +10,8 @@ import io.raftwood.raft.failure.OverloadedException;
  * the network may deliver them faster than that thread encodes them. Thread-safe.
  */
 final class ReceivedResponseBudget {
-  /** Two of the largest values with their framing. */
-  private static final int BYTES_MAX = 65 << 20;
 
-  private final ByteBudget budget = new ByteBudget(BYTES_MAX);
+  private final ByteBudget budget = new ByteBudget(MemoryPlan.RECEIVED_RESPONSES.bytes());
 
   /**
    * Counts {@code reply} until {@link #taken}.

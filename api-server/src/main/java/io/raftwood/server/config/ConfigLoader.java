@@ -1,5 +1,6 @@
 package io.raftwood.server.config;
 
+import io.raftwood.memory.MemoryPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,7 +48,11 @@ public final class ConfigLoader {
     if (bytes.matches("[0-9]{1,13}")) {
       long limitMib = Long.parseLong(bytes) / Units.MIB;
       addShare(StorageConfig.BLOCK_CACHE, (limitMib - 1024) / 4, 64, 1 << 20);
-      addShare(WatchConfig.MEMORY, (limitMib - 384) / 16, 8, 32);
+      addShare(
+          WatchConfig.MEMORY,
+          (limitMib - 384) / 16,
+          8,
+          MemoryPlan.WATCH_HISTORY.bytes() / Units.MIB);
     }
   }
 

@@ -4,6 +4,7 @@ import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
+import io.raftwood.memory.MemoryPlan;
 import java.time.Duration;
 import java.util.List;
 
@@ -68,7 +69,7 @@ public record HttpConfig(SettingValues values) {
       SECTION.add(
           "http.bytes-in-flight-max",
           SettingTypes.bytes(MIB, 64 * GIB),
-          "128MiB",
+          MemoryPlan.BYTES_IN_FLIGHT.bytes() / MIB + "MiB",
           "Total size of all request bodies in flight; further requests are rejected"
               + " (overloaded). Requests of up to 64 KiB may use an eighth more. At least"
               + " http.body-max. Large responses that clients have not read yet may use the same"

@@ -4,6 +4,7 @@ import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
+import io.raftwood.memory.MemoryPlan;
 import java.time.Duration;
 
 /** Settings of Raft replication. */
@@ -106,7 +107,7 @@ public record RaftConfig(SettingValues values) {
       SECTION.add(
           "raft.queue-bytes-max",
           SettingTypes.bytes(MIB, 64 * GIB),
-          "100MiB",
+          MemoryPlan.PROPOSALS.bytes() / MIB + "MiB",
           "Total size of queued and in-flight commands in all groups of the node; further ones"
               + " are rejected (overloaded).");
 

@@ -3,6 +3,8 @@ package io.raftwood.server.config;
 import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.MIB;
 
+import io.raftwood.memory.MemoryPlan;
+
 /** Settings of the watch service. */
 public record WatchConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
@@ -11,7 +13,7 @@ public record WatchConfig(SettingValues values) {
       SECTION.add(
           "watch.memory",
           SettingTypes.bytes(MIB, 64 * GIB),
-          "32MiB",
+          MemoryPlan.WATCH_HISTORY.bytes() / MIB + "MiB",
           "Java heap for the change history, shared equally by the groups. A watcher can resume"
               + " as far back as it reaches: about 100,000 changes with names and values of 100"
               + " bytes.");
@@ -24,7 +26,7 @@ public record WatchConfig(SettingValues values) {
       SECTION.add(
           "watch.event-memory",
           SettingTypes.bytes(16 * MIB, 64 * GIB),
-          "16MiB",
+          MemoryPlan.EVENT_HISTORY.bytes() / MIB + "MiB",
           "Java heap for the newest published messages and events of Redis keys, of all groups"
               + " together: about 200,000 events with keys of 30 bytes.");
 

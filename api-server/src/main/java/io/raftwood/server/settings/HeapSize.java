@@ -1,11 +1,10 @@
 package io.raftwood.server.settings;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.Optional;
 
 /** The minimum Java heap of a node. Pure functions. */
 public final class HeapSize {
-  /** For caches, and for the copies of the largest entry while it is replicated and applied. */
-  private static final long BASE_BYTES = 416L << 20;
 
   private HeapSize() {}
 
@@ -17,13 +16,14 @@ public final class HeapSize {
    * @param watchBytes what the newest changes and events take
    */
   public static Optional<String> warning(long heapBytes, long watchBytes) {
-    long least = BASE_BYTES + watchBytes;
+    long least = MemoryPlan.BASE_HEAP_BYTES + watchBytes;
     // Some collectors do not count a survivor space.
     return heapBytes >= least - least / 32
         ? Optional.empty()
         : Optional.of(
             ("the heap has %d MiB, too little to apply the largest entry: raise it to %dm or more"
                     + " (%d MiB, watch.memory and watch.event-memory)")
-                .formatted(heapBytes >> 20, ((least - 1) >> 20) + 1, BASE_BYTES >> 20));
+                .formatted(
+                    heapBytes >> 20, ((least - 1) >> 20) + 1, MemoryPlan.BASE_HEAP_BYTES >> 20));
   }
 }

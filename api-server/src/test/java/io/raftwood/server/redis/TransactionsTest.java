@@ -7,6 +7,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HttpLimits;
@@ -162,7 +163,7 @@ class TransactionsTest {
   void aTenthOfTheLargestFitsIntoATenthOfTheDefaultMemory() throws IOException {
     int calls = 10_000;
     ByteBudget account = server.http.shared().budget().account();
-    account.acquire(account.limit() - ByteBudget.ofHeap(512 << 20).limit() / 10);
+    account.acquire(account.limit() - MemoryPlan.CLIENT_MEMORY.bytes(512 << 20) / 10);
     String set = RespClient.request("SET", "k00000", "v".repeat(303));
     client.send("MULTI\r\n" + set.repeat(calls) + "EXEC\r\n");
     client.bytes(OK.length() + calls * QUEUED.length());

@@ -1,5 +1,6 @@
 package io.raftwood.tree.structure;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class InnerRowCache {
   private static final int TREES_MAX = 64;
-  private static final long BYTES_PER_TREE_MAX = 1 << 20;
+  private static final long BYTES_PER_TREE_MAX = MemoryPlan.TREE_CACHE.bytes() / TREES_MAX;
 
   private final ConcurrentHashMap<Long, OfTree> trees = new ConcurrentHashMap<>();
 

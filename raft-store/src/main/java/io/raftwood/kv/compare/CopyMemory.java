@@ -8,8 +8,6 @@ import io.raftwood.raft.failure.OverloadedException;
  * for the other. Thread-safe.
  */
 final class CopyMemory {
-  /** For all comparisons of a node: two copies of the largest value. */
-  static final long BYTES_MAX = 64L << 20;
 
   private static final int FREE_BYTES = 16 << 10;
 

@@ -3,6 +3,7 @@ package io.raftwood.kv.compare;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.RecordId;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedCompareStore implements CompareStore {
   private final KvGroups groups;
   private final DivergenceListener listener;
-  private final ByteBudget copies = new ByteBudget(CopyMemory.BYTES_MAX);
+  private final ByteBudget copies = new ByteBudget(MemoryPlan.COMPARED_VALUES.bytes());
 
   public ReplicatedCompareStore(KvGroups groups, DivergenceListener listener) {
     this.groups = groups;

@@ -1,5 +1,6 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.redis.Awaited;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
  */
 final class LeaderWaits implements BlockingHost.Listener {
   /** The memory for all waits. */
-  static final long BYTES_MAX = 64 << 20;
+  static final long BYTES_MAX = MemoryPlan.BLOCKED_CALLS.bytes();
 
   /** The waits of a node that has sent nothing for this long are dropped. */
   private static final long SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);

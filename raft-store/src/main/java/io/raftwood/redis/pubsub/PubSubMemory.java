@@ -1,16 +1,16 @@
 package io.raftwood.redis.pubsub;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /** The heap accounting of a node's subscriptions and undelivered messages. Thread-safe. */
 final class PubSubMemory {
-  /** For about 100,000 subscriptions. */
-  static final long SUBSCRIPTIONS_BYTES_MAX = 48 << 20;
+  static final long SUBSCRIPTIONS_BYTES_MAX = MemoryPlan.SUBSCRIPTIONS.bytes();
 
   /** The limit on undelivered messages, each counted once however many subscribers it has. */
-  static final long BACKLOG_BYTES_MAX = 64 << 20;
+  static final long BACKLOG_BYTES_MAX = MemoryPlan.MESSAGE_BACKLOG.bytes();
 
   /** A message's overhead per topic, in addition to its channel and payload. */
   private static final int MESSAGE_OVERHEAD = 128;

@@ -3,6 +3,7 @@ package io.raftwood.redis.script;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.lua.Chunk;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.MemoryPlan;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  * replicas may differ in what they hold. Thread-safe.
  */
 public final class ScriptCache {
-  private static final int MAX_BYTES = 16 << 20;
+  private static final long MAX_BYTES = MemoryPlan.COMPILED_SCRIPTS.bytes();
 
   private static final int ENTRY_OVERHEAD = 1024;
 

@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageCursor;
@@ -44,7 +45,10 @@ final class ApplyView implements StorageView {
    */
   record Caches(ApplyCache<Window> windows, ApplyCache<Bytes> scripts, LongSupplier owners) {
     Caches(LongSupplier owners) {
-      this(new ApplyCache<>(3 << 20), new ApplyCache<>(1 << 20), owners);
+      this(
+          new ApplyCache<>(Math.toIntExact(MemoryPlan.APPLY_WINDOWS.bytes())),
+          new ApplyCache<>(Math.toIntExact(MemoryPlan.SCRIPT_TEXTS.bytes())),
+          owners);
     }
   }
 

@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
  */
 final class RangeCache {
   /** The cache's heap budget. When it is exceeded, the cache is cleared. */
-  static final int BYTES_MAX = 6 << 20;
+  static final int BYTES_MAX = Math.toIntExact(MemoryPlan.RANGE_CACHE.bytes());
 
   /** Most that the rows of one range take. */
   static final int RANGE_BYTES_MAX = 128 << 10;

@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryPlan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class RowCache {
   private static final int RINGS = 64;
 
   /** The cache's heap budget on each node. */
-  static final int BYTES_MAX = 46 << 20;
+  static final int BYTES_MAX = Math.toIntExact(MemoryPlan.ROW_CACHE.bytes());
 
   private final RowRing[] rings =
       Stream.generate(() -> new RowRing(BYTES_MAX / RINGS)).limit(RINGS).toArray(RowRing[]::new);

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -10,7 +11,7 @@ final class RowMemory {
   static final int PIECE_BYTES = 1 << 17;
 
   /** The heap budget for arrays being filled; those being written may take as much again. */
-  static final int BYTES_MAX = 24 << 20;
+  static final int BYTES_MAX = Math.toIntExact(MemoryPlan.UNWRITTEN_ROWS.bytes()) / 2;
 
   /** So many are lent before {@link #isSpent}. */
   static final int PIECES_MAX = BYTES_MAX / PIECE_BYTES;

@@ -2,7 +2,7 @@ package io.raftwood.server.client.port;
 
 import io.raftwood.cluster.user.Users;
 import io.raftwood.memory.ByteBudget;
-import io.raftwood.memory.NominalHeap;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -45,7 +45,7 @@ public record SharedContext(
       HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
     AccessSettings access = settings.access();
     CredentialCheck credentials = new CredentialCheck(users, passwords, access.iterations());
-    ByteBudget account = ByteBudget.ofHeap(NominalHeap.BYTES);
+    ByteBudget account = new ByteBudget(MemoryPlan.CLIENT_MEMORY.bytes());
     return new SharedContext(
         settings,
         new ClientPorts(settings),

@@ -1,5 +1,6 @@
 package io.raftwood.server.client.settings;
 
+import io.raftwood.memory.MemoryPlan;
 import java.time.Duration;
 
 /**
@@ -13,9 +14,9 @@ import java.time.Duration;
  */
 public record WatchSettings(
     int watchersMax, int watchersPerUser, Duration progress, long longValuesMax) {
-  /** 3,000 watchers, ten seconds, 128 MiB. */
+  /** 3,000 watchers, ten seconds. */
   public static final WatchSettings DEFAULT =
-      new WatchSettings(3000, 3000, Duration.ofSeconds(10), 128L << 20);
+      new WatchSettings(3000, 3000, Duration.ofSeconds(10), MemoryPlan.WATCH_EVENTS.bytes());
 
   public WatchSettings {
     Bounds.check("watchersMax", watchersMax, 1, 1_000_000);

@@ -5,6 +5,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.WatchSettings;
@@ -37,15 +38,13 @@ final class Watchers {
   /** A request's names are not charged up to this size. */
   private static final int FREE_NAME_BYTES = 1 << 10;
 
-  private static final long NAMES_BYTES_MAX = 16 << 20;
-
   private static final double MILLIS_PER_SECOND = 1000;
 
   private final WatchSettings settings;
   private final AtomicInteger count = new AtomicInteger();
   private final Map<String, Integer> ofUsers = new ConcurrentHashMap<>();
   private final ByteBudget values;
-  private final ByteBudget names = new ByteBudget(NAMES_BYTES_MAX);
+  private final ByteBudget names = new ByteBudget(MemoryPlan.WATCHED_NAMES.bytes());
   private final Semaphore pageReads = new Semaphore(PAGE_READS_MAX);
 
   /** The last failed reservation; its watcher retries after a pause. */

@@ -1,5 +1,7 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.memory.MemoryPlan;
+
 /**
  * A connection's share of the memory for queued requests and replies. It is small with thousands of
  * connections, so that clients that send much and read nothing cannot fill the heap together.
@@ -8,8 +10,8 @@ package io.raftwood.server.redis.connection;
  * @param connections the current number
  */
 public record ConnectionQuota(long connections) {
-  private static final int CALLS_BYTES = 16 << 20;
-  private static final int REPLIES_BYTES = 64 << 20;
+  private static final int CALLS_BYTES = Math.toIntExact(MemoryPlan.PIPELINED_COMMANDS.bytes());
+  private static final int REPLIES_BYTES = Math.toIntExact(MemoryPlan.PIPELINED_REPLIES.bytes());
   private static final int LEAST_BYTES = 4 << 10;
 
   /** Reading from the client pauses while this many bytes of requests are queued. */

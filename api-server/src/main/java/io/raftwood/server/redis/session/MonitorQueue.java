@@ -1,12 +1,13 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.memory.MemoryPlan;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The lines of {@code MONITOR} that wait for one client. Thread-safe. */
 public final class MonitorQueue {
   /** Monitors share their lines and keep the newest, so this bounds the text of all together. */
-  private static final int BYTES_MAX = 8 << 20;
+  private static final long BYTES_MAX = MemoryPlan.MONITOR_LINES.bytes();
 
   private static final int LINE_OVERHEAD = 64;
 

@@ -1,6 +1,6 @@
 package io.raftwood.raft.jraft.patch;
 
-import io.raftwood.memory.NominalHeap;
+import io.raftwood.memory.MemoryPlan;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class LogShare {
   /** For the entries that are not applied yet, and as much for those on their way to followers. */
-  private static final long BYTES = NominalHeap.BYTES / 16;
+  private static final long BYTES = MemoryPlan.LOG_ENTRIES.bytes() / 2;
 
   private static final AtomicInteger LOGS = new AtomicInteger();
 
