@@ -8,7 +8,6 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvStore;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.client.settings.HttpSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -45,8 +44,8 @@ class BusyConnectionTest {
     }
   }
 
-  private static HttpSettings oneThread(boolean tls) {
-    HttpSettings plain = TestServer.oneIoThread();
+  private static TestHttpSettings oneThread(boolean tls) {
+    TestHttpSettings plain = TestServer.oneIoThread();
     return tls ? plain.with(TestServer.https(false)) : plain;
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.server.client.settings.HttpLimits;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ class HostileInputTest {
   private TestServer server;
 
   /** How the server listens. */
-  HttpSettings settings() {
+  TestHttpSettings settings() {
     return TestServer.settings();
   }
 

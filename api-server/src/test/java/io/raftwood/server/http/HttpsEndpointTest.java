@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.TestCertificates;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.RawClient.Response;
@@ -43,7 +42,7 @@ class HttpsEndpointTest {
     server.store.record(Bytes.utf8("a"), Bytes.utf8("value"), 7);
   }
 
-  private static HttpSettings settings(HttpTimeouts timeouts) {
+  private static TestHttpSettings settings(HttpTimeouts timeouts) {
     return TestServer.settings().with(timeouts).with(TestServer.https(false));
   }
 

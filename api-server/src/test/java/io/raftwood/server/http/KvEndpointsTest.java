@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
@@ -58,7 +57,7 @@ class KvEndpointsTest {
   @Test
   void readsTellTheSecondsThatARecordHasLeft() throws IOException {
     for (boolean strictly : new boolean[] {false, true}) {
-      HttpSettings settings = TestServer.settings();
+      TestHttpSettings settings = TestServer.settings();
       try (TestServer one =
               new TestServer(strictly ? settings.with(HustdbDialect.STRICT) : settings);
           RawClient client = one.connect()) {

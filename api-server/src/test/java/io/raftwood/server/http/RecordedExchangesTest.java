@@ -6,7 +6,6 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.settings.AccessSettings;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.RecordedExchange.Answer;
@@ -85,7 +84,7 @@ class RecordedExchangesTest {
     boolean passwords = exchange.setup().contains("auth");
     AccessSettings access = new AccessSettings(passwords, 1_000, Optional.empty());
     // Only what waits for a second replica in vain takes all of the time.
-    HttpSettings settings =
+    TestHttpSettings settings =
         TestServer.settings().with(dialect).with(access).with(TestServer.briefly());
     try (TestServer server = new TestServer(settings)) {
       for (String step : exchange.setup()) {

@@ -14,7 +14,6 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.port.SharedContext;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.call.ApiExchange;
@@ -54,16 +53,16 @@ public final class TestServer implements AutoCloseable {
   private final int port;
   private final Optional<SocketFactory> encrypted;
 
-  public TestServer(HttpSettings settings) throws IOException {
+  public TestServer(TestHttpSettings settings) throws IOException {
     this(settings, stores -> stores);
   }
 
   /** Serves what {@code choice} makes of the stores in memory. */
-  public TestServer(HttpSettings settings, UnaryOperator<Stores> choice) throws IOException {
-    encrypted = settings.https().map(https -> stranger().getSocketFactory());
+  public TestServer(TestHttpSettings settings, UnaryOperator<Stores> choice) throws IOException {
+    encrypted = settings.build().https().map(https -> stranger().getSocketFactory());
     endpoint =
         new HttpEndpoint(
-            settings,
+            settings.build(),
             choice.apply(
                 new Stores(
                     store,
@@ -103,25 +102,13 @@ public final class TestServer implements AutoCloseable {
         usual.linger());
   }
 
-  public static HttpSettings settings() {
-    return HttpSettings.of("127.0.0.1", 0);
+  public static TestHttpSettings settings() {
+    return new TestHttpSettings();
   }
 
   /** Like {@link #settings}, but all connections share one I/O thread. */
-  public static HttpSettings oneIoThread() {
-    HttpSettings usual = settings();
-    return new HttpSettings(
-        usual.host(),
-        usual.port(),
-        1,
-        usual.limits(),
-        usual.timeouts(),
-        usual.dialect(),
-        usual.trees(),
-        usual.access(),
-        usual.slow(),
-        usual.https(),
-        usual.watch());
+  public static TestHttpSettings oneIoThread() {
+    return settings().withIoThreads(1);
   }
 
   /** A port for TLS beside the plain one. */

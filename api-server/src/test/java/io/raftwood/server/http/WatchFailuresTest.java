@@ -11,7 +11,6 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.WatchSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class WatchFailuresTest {
   private static final WatchSettings OFTEN =
       new WatchSettings(9, 9, Duration.ofMillis(20), 30 << 20);
-  private static final HttpSettings GUARDED =
+  private static final TestHttpSettings GUARDED =
       TestServer.settings().with(new AccessSettings(true, 1_000, Optional.empty()));
 
   @Test

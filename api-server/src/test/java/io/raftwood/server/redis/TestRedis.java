@@ -5,9 +5,9 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.gateway.RedisGateway;
+import io.raftwood.server.http.TestHttpSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.connection.RedisContext;
@@ -40,32 +40,32 @@ public final class TestRedis implements AutoCloseable {
   private volatile Set<String> heard = Set.of();
 
   /** Under the rules of {@code settings}. */
-  public TestRedis(HttpSettings settings) throws IOException {
+  public TestRedis(TestHttpSettings settings) throws IOException {
     this(settings, Optional.empty());
   }
 
   /** With a port for TLS, too. */
-  TestRedis(HttpSettings settings, Optional<HttpsSettings> encrypted) throws IOException {
+  TestRedis(TestHttpSettings settings, Optional<HttpsSettings> encrypted) throws IOException {
     this(settings, encrypted, Optional.empty());
   }
 
   /** Over {@code real} instead of {@link #store}. */
-  public TestRedis(HttpSettings settings, RedisStore real) throws IOException {
+  public TestRedis(TestHttpSettings settings, RedisStore real) throws IOException {
     this(settings, new TestBackend(real));
   }
 
-  TestRedis(HttpSettings settings, TestBackend real) throws IOException {
+  TestRedis(TestHttpSettings settings, TestBackend real) throws IOException {
     this(settings, Optional.empty(), Optional.of(real));
   }
 
   private TestRedis(
-      HttpSettings settings, Optional<HttpsSettings> encrypted, Optional<TestBackend> real)
+      TestHttpSettings settings, Optional<HttpsSettings> encrypted, Optional<TestBackend> real)
       throws IOException {
     this(new TestServer(settings), encrypted, real);
   }
 
   /** Over the real state machines, which {@link #http} serves too. */
-  static TestRedis inMemory(HttpSettings settings) throws IOException {
+  static TestRedis inMemory(TestHttpSettings settings) throws IOException {
     TestServer http = new TestServer(settings);
     return new TestRedis(http, Optional.empty(), Optional.of(new TestBackend(http.redis)));
   }

@@ -9,7 +9,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.settings.AccessSettings;
-import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.http.TestHttpSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.resp.Request;
@@ -35,7 +35,7 @@ class ToolCommandsTest {
   private static final String OK = "+OK\r\n";
 
   /** No command is slow by itself. */
-  private static final HttpSettings PATIENT =
+  private static final TestHttpSettings PATIENT =
       TestServer.settings().withSlow(Duration.ofMinutes(10));
 
   private static final AccessSettings USERS = new AccessSettings(true, 1_000, Optional.empty());

@@ -20,8 +20,6 @@ public record AccessSettings(
     Optional<RSAPublicKey> tableKey,
     Set<String> names,
     boolean firstUserConfigured) {
-  /** No authentication and no table key. */
-  public static final AccessSettings OPEN = new AccessSettings(false, 600_000, Optional.empty());
 
   public AccessSettings {
     Bounds.check(

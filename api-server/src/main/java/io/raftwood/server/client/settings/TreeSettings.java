@@ -10,8 +10,6 @@ import java.util.Optional;
  * @param fanout of new trees; valid
  */
 public record TreeSettings(boolean autocreate, Fanout fanout) {
-  /** Unknown trees stay unknown; 64 entries, 64 children. */
-  public static final TreeSettings DEFAULT = new TreeSettings(false, Fanout.DEFAULT);
 
   public TreeSettings {
     if (!fanout.isValid()) {

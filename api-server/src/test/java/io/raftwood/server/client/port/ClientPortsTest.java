@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.xnio.StreamConnection;
 
 class ClientPortsTest {
-  private final ClientPorts ports = new ClientPorts(TestServer.settings());
+  private final ClientPorts ports = new ClientPorts(TestServer.settings().build());
   private final CompletableFuture<StreamConnection> accepted = new CompletableFuture<>();
 
   @AfterEach

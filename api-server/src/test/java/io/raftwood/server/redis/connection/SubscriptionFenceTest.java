@@ -9,8 +9,8 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.server.client.settings.AccessSettings;
-import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HttpTimeouts;
+import io.raftwood.server.http.TestHttpSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class SubscriptionFenceTest {
     start(requestTimeout, TestServer.settings());
   }
 
-  private void start(Duration requestTimeout, HttpSettings settings) throws IOException {
+  private void start(Duration requestTimeout, TestHttpSettings settings) throws IOException {
     HttpTimeouts timeouts = new HttpTimeouts(NEVER, NEVER, requestTimeout, NEVER, NEVER, NEVER);
     AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
     server = new TestRedis(settings.with(timeouts).with(access), data);
