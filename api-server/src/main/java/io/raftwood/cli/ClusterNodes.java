@@ -1,13 +1,12 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.admin.StatusReport;
-import io.raftwood.cli.client.ClusterView;
-import io.raftwood.cli.client.ParallelRequests;
-import io.raftwood.cli.node.NodeClient;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.client.NodeClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
  */
 final class ClusterNodes {
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final int OK = 200;
   private static final int UNAUTHORIZED = 401;
 
   private ClusterNodes() {}
@@ -32,35 +30,16 @@ final class ClusterNodes {
    */
   static Optional<Map<String, String>> of(
       NodeClient client, Collection<String> endpoints, Supplier<Optional<String>> authorization) {
-    List<NodeClient.Response> responses = ask(client, endpoints, Optional.empty());
+    List<ApiResponse> responses = client.sendToEach(endpoints, LIMIT, one -> ClusterStatus.REQUEST);
     if (responses.stream().anyMatch(response -> response.status() == UNAUTHORIZED)) {
-      responses = ask(client, endpoints, authorization.get());
+      Identity user = new Identity(authorization.get(), client.identity().encryption());
+      responses = new NodeClient(user).sendToEach(endpoints, LIMIT, one -> ClusterStatus.REQUEST);
     }
     return responses.stream()
-        .filter(response -> response.status() == OK)
-        .map(NodeClient.Response::body)
-        .filter(body -> ClusterView.of(body) != ClusterView.NONE)
-        .map(StatusReport::parse)
-        .max(Comparator.comparingLong(StatusReport::epoch))
-        .map(ClusterNodes::addresses);
-  }
-
-  private static List<NodeClient.Response> ask(
-      NodeClient client, Collection<String> endpoints, Optional<String> authorization) {
-    NodeClient.Request request =
-        new NodeClient.Request("GET", "/admin/status", authorization, new byte[0]);
-    return ParallelRequests.ofAll(endpoints, LIMIT, one -> () -> client.ask(request, one, LIMIT))
-        .values()
-        .stream()
-        .flatMap(said -> said.response().stream())
-        .toList();
-  }
-
-  private static Map<String, String> addresses(StatusReport report) {
-    Map<String, String> addresses = new LinkedHashMap<>();
-    report.nodes().stream()
-        .filter(node -> !node.state().equals("never-started"))
-        .forEach(node -> addresses.put(node.name(), node.http()));
-    return addresses;
+        .filter(
+            response -> response.ok() && ClusterStatus.view(response) != ClusterStatus.View.NONE)
+        .map(response -> ClusterStatus.parse(response.text()))
+        .max(Comparator.comparingLong(ClusterStatus::epoch))
+        .map(status -> status.addresses(node -> !node.state().equals("never-started")));
   }
 }

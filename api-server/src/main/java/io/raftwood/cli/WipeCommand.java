@@ -1,12 +1,14 @@
 package io.raftwood.cli;
 
+import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.client.Encryption;
+import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
-import io.raftwood.cli.node.NodeClient;
 import io.raftwood.server.NodeWipe;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.ServerConfig;
@@ -98,8 +100,8 @@ final class WipeCommand implements Callable<Integer> {
 
   private void requireOthers(ServerConfig config) {
     String self = config.node().name();
-    NodeClient client =
-        new NodeClient(new Encryption(config.tls().ca(), Optional.empty(), Optional.empty()));
+    Encryption encryption = new Encryption(config.tls().ca(), Optional.empty(), Optional.empty());
+    NodeClient client = new NodeClient(new Identity(Optional.empty(), encryption));
     Map<String, String> initial = new LinkedHashMap<>();
     config.initialNodes().forEach(node -> initial.put(node.name(), node.http().toString()));
     initial.remove(self);
@@ -148,7 +150,7 @@ final class WipeCommand implements Callable<Integer> {
   /** Why the node at {@code http} is not ready; empty if it is. */
   private static String state(NodeClient client, String http) {
     try {
-      NodeClient.Response response = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
+      ApiResponse response = client.get(http, "/readyz", ASK_TIMEOUT);
       return response.status() == 200 ? "" : "is not ready";
     } catch (IOException e) {
       return "does not respond";

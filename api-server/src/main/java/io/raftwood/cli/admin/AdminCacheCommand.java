@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -43,7 +44,7 @@ final class AdminCacheCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show(status(new AdminClient(options)), options);
+    return show(status(options.client()), options);
   }
 
   @Command(
@@ -63,7 +64,7 @@ final class AdminCacheCommand implements Callable<Integer> {
   int reset(
       @Mixin AdminOptions asked,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
-    AdminClient calls = new AdminClient(asked);
+    ApiClient calls = asked.client();
     PrintWriter err = spec.commandLine().getErr();
     JSONObject status = status(calls);
     long epoch = status.getLongValue(EPOCH);
@@ -98,8 +99,8 @@ final class AdminCacheCommand implements Callable<Integer> {
     return show(status, asked);
   }
 
-  private static JSONObject status(AdminClient calls) {
-    return JSON.parseObject(calls.ask("GET", PATH, new byte[0]));
+  private static JSONObject status(ApiClient calls) {
+    return JSON.parseObject(calls.get(PATH));
   }
 
   private static String describe(JSONObject status) {

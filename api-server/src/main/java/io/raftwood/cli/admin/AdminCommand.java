@@ -1,5 +1,8 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -62,22 +65,27 @@ public final class AdminCommand extends CommandGroup {
               + " certificate expires.")
   int status(@Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
-    AdminClient calls = new AdminClient(options);
-    String body = calls.status(this::warnOfStrangers);
+    ApiClient calls = options.client();
+    List<ApiResponse> responses = calls.statuses();
+    if (responses.size() > 1) {
+      warnOfStrangers(responses);
+    }
+    String body = responses.get(0).text();
     if (options.json()) {
       out.println(body.strip());
       return ExitCode.OK;
     }
     StatusReport report = StatusReport.parse(body);
-    String id = report.clusterId().isEmpty() ? "not joined yet" : report.clusterId();
-    out.println("cluster " + id + ", epoch " + report.epoch());
-    out.print(report.nodeTable(CertificateExpiries.of(body, options)));
+    ClusterStatus status = report.status();
+    String id = status.id().isEmpty() ? "not joined yet" : status.id();
+    out.println("cluster " + id + ", epoch " + status.epoch());
+    out.print(report.nodeTable(CertificateExpiries.of(status, options)));
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
-    GrowthReport.remarks(body, calls).forEach(out::println);
-    LevelCommand.remarks(body, calls).forEach(out::println);
-    report.alarms().forEach(alarm -> out.println("ALARM " + alarm));
+    GrowthReport.remarks(status, calls).forEach(out::println);
+    LevelCommand.remarks(status, calls).forEach(out::println);
+    status.alarms().forEach(alarm -> out.println("ALARM " + alarm));
     out.flush();
     return ExitCode.OK;
   }
@@ -113,8 +121,13 @@ public final class AdminCommand extends CommandGroup {
     return report.exitCode();
   }
 
-  private void warnOfStrangers(List<String> endpoints) {
-    if (!endpoints.isEmpty()) {
+  private void warnOfStrangers(List<ApiResponse> responses) {
+    List<String> endpoints =
+        responses.stream()
+            .filter(response -> ClusterStatus.view(response) == ClusterStatus.View.NONE)
+            .map(ApiResponse::endpoint)
+            .toList();
+    if (!endpoints.isEmpty() && endpoints.size() < responses.size()) {
       PrintWriter err = spec.commandLine().getErr();
       err.println(
           "raftwood: warning: nodes that belong to no cluster, for example after losing their"

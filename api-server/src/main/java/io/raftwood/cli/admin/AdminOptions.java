@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ConnectionOptions;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -24,6 +25,10 @@ final class AdminOptions extends ConnectionOptions {
     table,
     /** The node's response, unchanged. */
     json
+  }
+
+  ApiClient client() {
+    return new ApiClient(endpoints(), identity(), new AdminFailover(timeout()));
   }
 
   boolean json() {

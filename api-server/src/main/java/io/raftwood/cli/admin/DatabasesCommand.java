@@ -61,7 +61,7 @@ final class DatabasesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JSONObject status = new RuleClient(new AdminClient(options), PATH).status();
+    JSONObject status = new RuleClient(options.client(), PATH).status();
     print(options.json() ? status.toString() : table(status));
     List<String> unavailable = status.getList("unavailable", String.class);
     if (!unavailable.isEmpty()) {
@@ -129,7 +129,7 @@ final class DatabasesCommand implements Callable<Integer> {
   }
 
   private int change(String request, int number, AdminOptions asked, Predicate<JSONObject> done) {
-    JSONObject status = new RuleClient(new AdminClient(asked), PATH).change(request);
+    JSONObject status = new RuleClient(asked.client(), PATH).change(request);
     JSONObject database =
         status.getList("databases", JSONObject.class).stream()
             .filter(one -> one.getIntValue("database") == number)

@@ -1,6 +1,7 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -63,12 +64,12 @@ final class GroupsCommand extends CommandGroup {
             + PlacementClient.parameter("voters", String.join(",", voters))
             + force.parameter();
     return new PlacementClient(streams, spec, options)
-        .change("/admin/groups/place?" + query, new byte[0], wait);
+        .change("/admin/groups/place?" + query, Bytes.EMPTY, wait);
   }
 
   private int print(String path, AdminOptions options) {
     PlacementClient calls = new PlacementClient(streams, spec, options);
-    if (calls.printedAsIs("GET", path)) {
+    if (calls.printedAsIs(path)) {
       return ExitCode.OK;
     }
     TextTable table =

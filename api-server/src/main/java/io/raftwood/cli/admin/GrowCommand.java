@@ -1,5 +1,7 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.PrintWriter;
@@ -51,11 +53,11 @@ final class GrowCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
-    AdminClient calls = new AdminClient(options);
+    ApiClient calls = options.client();
     String query = "?force=" + force + (groups == null ? "" : "&groups=" + groups);
     String path =
         cancel ? "/admin/grow/cancel" : (dryRun ? "/admin/plan/grow" : "/admin/grow") + query;
-    String body = calls.ask(dryRun ? "GET" : "POST", path, new byte[0]);
+    String body = dryRun ? calls.get(path) : calls.post(path, Bytes.EMPTY);
     GrowthReport report = GrowthReport.parse(body);
     PrintWriter out = spec.commandLine().getOut();
     out.println(options.json() ? body.strip() : report.plan());

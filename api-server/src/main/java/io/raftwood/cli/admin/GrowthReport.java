@@ -2,6 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
@@ -11,8 +13,8 @@ import java.util.stream.Stream;
 
 /** The response of {@code GET /admin/growth}. */
 record GrowthReport(JSONObject json) {
-  static GrowthReport fetch(AdminClient calls) {
-    return parse(calls.ask("GET", "/admin/growth", new byte[0]));
+  static GrowthReport fetch(ApiClient calls) {
+    return parse(calls.get("/admin/growth"));
   }
 
   static GrowthReport parse(String body) {
@@ -22,9 +24,9 @@ record GrowthReport(JSONObject json) {
     return new GrowthReport(JSON.parseObject(body));
   }
 
-  /** The lines for {@code admin status}, whose response was {@code status}. */
-  static List<String> remarks(String status, AdminClient calls) {
-    if (!parse(status).json.getBooleanValue("growing")) {
+  /** The lines for {@code admin status}. */
+  static List<String> remarks(ClusterStatus status, ApiClient calls) {
+    if (!status.growing()) {
       return List.of();
     }
     try {
@@ -54,7 +56,7 @@ record GrowthReport(JSONObject json) {
   String plan() {
     TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS", "PINNED DATABASES");
     for (JSONObject group :
-        StatusReport.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
+        ClusterStatus.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
       table.add(
           group.getIntValue("firstSlot") + ".." + group.getIntValue("endSlot"),
           StatusReport.size(group.getLongValue("bytes")),
@@ -83,9 +85,9 @@ record GrowthReport(JSONObject json) {
   /** The progress of counts, trims and copies, to be appended to {@link #progress}. */
   String details() {
     StringBuilder text = new StringBuilder();
-    for (JSONObject group : StatusReport.objects(json, "groups")) {
+    for (JSONObject group : ClusterStatus.objects(json, "groups")) {
       long rows = 0;
-      for (JSONObject replica : StatusReport.objects(group, "replicas")) {
+      for (JSONObject replica : ClusterStatus.objects(group, "replicas")) {
         rows = Math.max(rows, replica.getLongValue("sweptRows"));
         if (replica.containsKey("copy")) {
           text.append(

@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.Pause;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The wait for growth to finish. It prints each new state to standard error. */
-record GrowthWait(CommandSpec spec, AdminOptions options, AdminClient calls) {
+record GrowthWait(CommandSpec spec, AdminOptions options, ApiClient calls) {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int POLLS_PER_DETAIL_LINE = 20;
 

@@ -2,6 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
@@ -35,7 +37,7 @@ final class GuardCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show(new AdminClient(options).ask("GET", PATH, new byte[0]), options);
+    return show(options.client().get(PATH), options);
   }
 
   @Command(
@@ -58,7 +60,7 @@ final class GuardCommand implements Callable<Integer> {
           "--database must be from 0 to " + (KvLimits.DATABASES - 1));
     }
     String query = database.map(number -> "?database=" + number).orElse("");
-    return show(new AdminClient(asked).ask("POST", PATH + "/clear" + query, new byte[0]), asked);
+    return show(asked.client().post(PATH + "/clear" + query, Bytes.EMPTY), asked);
   }
 
   private int show(String body, AdminOptions asked) {
@@ -70,7 +72,7 @@ final class GuardCommand implements Callable<Integer> {
   }
 
   private static String text(JSONObject guard) {
-    List<JSONObject> requests = StatusReport.objects(guard, "requests");
+    List<JSONObject> requests = ClusterStatus.objects(guard, "requests");
     TextTable table = new TextTable("COMMAND", "DATABASES", "REQUESTS");
     for (JSONObject seen : requests) {
       table.add(

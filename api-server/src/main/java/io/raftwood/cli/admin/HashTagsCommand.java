@@ -30,7 +30,7 @@ final class HashTagsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show(new RuleClient(new AdminClient(options), PATH).status(), options);
+    return show(new RuleClient(options.client(), PATH).status(), options);
   }
 
   @Command(
@@ -52,7 +52,7 @@ final class HashTagsCommand implements Callable<Integer> {
   }
 
   private int turn(String wanted, AdminOptions asked) {
-    JSONObject status = new RuleClient(new AdminClient(asked), PATH).change(wanted);
+    JSONObject status = new RuleClient(asked.client(), PATH).change(wanted);
     if (!state(status).equals(wanted)) {
       throw new CommandFailedException(
           ExitCode.CONFLICT,

@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.PrintWriter;
@@ -35,7 +36,7 @@ final class JobOptions {
             + UUID.randomUUID()
             + "&timeout="
             + timeout;
-    AdminClient calls = new AdminClient(options);
+    ApiClient calls = options.client();
     ProgressLine line = new ProgressLine(err, streams.errTerminal().getAsBoolean(), logged);
     long begin = System.nanoTime();
     try {

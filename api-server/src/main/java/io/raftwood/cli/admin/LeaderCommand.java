@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import static io.raftwood.cli.admin.PlacementClient.parameter;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.StandardStreams;
 import picocli.CommandLine.Command;
@@ -20,8 +21,6 @@ import picocli.CommandLine.Parameters;
       "  raftwood admin leader balance --wait"
     })
 final class LeaderCommand extends CommandGroup {
-  private static final byte[] NO_BODY = new byte[0];
-
   private final StandardStreams streams;
 
   LeaderCommand(StandardStreams streams) {
@@ -41,7 +40,7 @@ final class LeaderCommand extends CommandGroup {
     PlacementClient calls = new PlacementClient(streams, spec, options);
     String query = parameter("group", group) + "&" + parameter("node", node);
     return calls.change(
-        "/admin/leader/transfer?" + query, NO_BODY, wait, () -> calls.notLedBy(group, node));
+        "/admin/leader/transfer?" + query, Bytes.EMPTY, wait, () -> calls.notLedBy(group, node));
   }
 
   @Command(
@@ -50,6 +49,6 @@ final class LeaderCommand extends CommandGroup {
       description = "Spreads the leadership of data and cache groups evenly over their voters.")
   int balance(@Mixin WaitOptions wait, @Mixin AdminOptions options) {
     PlacementClient calls = new PlacementClient(streams, spec, options);
-    return calls.change("/admin/leader/balance", NO_BODY, wait, calls::notLedByTheirFirst);
+    return calls.change("/admin/leader/balance", Bytes.EMPTY, wait, calls::notLedByTheirFirst);
   }
 }

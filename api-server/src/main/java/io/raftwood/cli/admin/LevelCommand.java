@@ -2,6 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.Pause;
@@ -10,6 +12,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +35,6 @@ final class LevelCommand implements Callable<Integer> {
       "'raftwood admin level raise' raises it; otherwise it is raised automatically a day after"
           + " the last upgrade";
 
-  private static final byte[] NO_BODY = new byte[0];
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -42,7 +44,7 @@ final class LevelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    show(new AdminClient(options).ask("GET", "/admin/level", NO_BODY), options);
+    show(options.client().get("/admin/level"), options);
     return ExitCode.OK;
   }
 
@@ -60,8 +62,8 @@ final class LevelCommand implements Callable<Integer> {
             + " back."
       })
   int raise(@Mixin AdminOptions asked) {
-    AdminClient calls = new AdminClient(asked);
-    String response = calls.ask("POST", "/admin/level/raise", NO_BODY);
+    ApiClient calls = asked.client();
+    String response = calls.poll("/admin/level/raise");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!raised(response)) {
       if (System.nanoTime() - deadline > 0) {
@@ -69,7 +71,7 @@ final class LevelCommand implements Callable<Integer> {
             ExitCode.UNAVAILABLE, "not raised yet; the cluster keeps trying");
       }
       Pause.of(POLL);
-      response = calls.ask("GET", "/admin/level", NO_BODY);
+      response = calls.get("/admin/level");
     }
     show(response, asked);
     return ExitCode.OK;
@@ -110,17 +112,16 @@ final class LevelCommand implements Callable<Integer> {
   }
 
   /** Lines for {@code admin status}: what blocks the next level, or the migration progress. */
-  static List<String> remarks(String status, AdminClient calls) {
-    JSONObject known = JSON.parseObject(status);
-    int level = known.getIntValue("featureLevel");
-    int newest = known.getIntValue("newestFeatureLevel");
+  static List<String> remarks(ClusterStatus status, ApiClient calls) {
+    int level = status.featureLevel();
+    int newest = status.newestFeatureLevel();
     if (level >= newest) {
-      return moves(known);
+      return moves(status.moves());
     }
     List<String> remarks = new ArrayList<>();
     remarks.add("feature level " + level + " of " + newest);
     try {
-      JSONObject report = JSON.parseObject(calls.ask("GET", "/admin/level", NO_BODY));
+      JSONObject report = JSON.parseObject(calls.get("/admin/level"));
       nodes(report).stream()
           .filter(LevelCommand::holdsBack)
           .map(node -> "  held back by " + node.getString("name") + ": " + node.get("obstacle"))
@@ -135,16 +136,13 @@ final class LevelCommand implements Callable<Integer> {
   }
 
   /** The progress of the migration of existing records that follows a raise. */
-  private static List<String> moves(JSONObject status) {
-    JSONObject moves = status.getJSONObject("moves");
-    return moves == null
-        ? List.of()
-        : moves.keySet().stream()
-            .map(
-                group ->
-                    "%s: %.0f%% of the records have been migrated to key order"
-                        .formatted(group, 100 * moves.getDoubleValue(group)))
-            .toList();
+  private static List<String> moves(Map<String, Double> moves) {
+    return moves.keySet().stream()
+        .map(
+            group ->
+                "%s: %.0f%% of the records have been migrated to key order"
+                    .formatted(group, 100 * moves.get(group)))
+        .toList();
   }
 
   private static boolean holdsBack(JSONObject node) {

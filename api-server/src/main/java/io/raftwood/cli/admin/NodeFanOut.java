@@ -2,12 +2,14 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.client.NodeEndpoints;
 import io.raftwood.cli.client.ParallelRequests;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.node.NodeClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +22,6 @@ import java.util.Set;
 final class NodeFanOut {
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
-  private static final byte[] NO_BODY = new byte[0];
 
   private final AdminOptions options;
   private final Identity identity;
@@ -33,7 +34,7 @@ final class NodeFanOut {
   NodeFanOut(AdminOptions options) {
     this.options = options;
     this.identity = options.identity();
-    this.client = new NodeClient(identity.encryption());
+    this.client = new NodeClient(identity);
   }
 
   /**
@@ -44,13 +45,12 @@ final class NodeFanOut {
    */
   Map<String, JSONObject> ask(String method, String path, Optional<String> only, PrintWriter err) {
     Map<String, String> addresses = addresses(only);
-    Optional<String> authorization = identity.authorization();
-    NodeClient.Request request = new NodeClient.Request(method, path, authorization, NO_BODY);
-    Map<String, ParallelRequests.Result<NodeClient.Response>> all =
+    ApiRequest request = ApiRequest.of(method, path);
+    Map<String, ParallelRequests.Result<ApiResponse>> all =
         ParallelRequests.ofAll(
             addresses.keySet(),
             options.timeout(),
-            name -> () -> client.ask(request, addresses.get(name), options.timeout()));
+            name -> () -> client.send(addresses.get(name), request, options.timeout()));
     Map<String, JSONObject> responses = new LinkedHashMap<>();
     List<String> failures = new ArrayList<>();
     addresses.forEach(
@@ -71,12 +71,9 @@ final class NodeFanOut {
   }
 
   private void sort(
-      String name,
-      NodeClient.Response response,
-      Map<String, JSONObject> responses,
-      List<String> failures) {
+      String name, ApiResponse response, Map<String, JSONObject> responses, List<String> failures) {
     if (response.status() == OK) {
-      responses.put(name, JSON.parseObject(response.body()));
+      responses.put(name, JSON.parseObject(response.text()));
     } else {
       unknownPath |= response.status() == NOT_FOUND;
       failures.add(name + ": HTTP " + response.status() + " " + response.error());
@@ -100,7 +97,7 @@ final class NodeFanOut {
 
   private Map<String, String> addresses(Optional<String> only) {
     Map<String, String> known = new LinkedHashMap<>();
-    String nodes = new AdminClient(options).ask("GET", "/admin/nodes", NO_BODY);
+    String nodes = options.client().get("/admin/nodes");
     for (JSONObject node : JSON.parseArray(nodes).toList(JSONObject.class)) {
       known.put(node.getString("name"), node.getString("http"));
     }

@@ -3,6 +3,7 @@ package io.raftwood.cli.admin;
 import static io.raftwood.cli.admin.PlacementClient.parameter;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
@@ -37,8 +38,6 @@ import picocli.CommandLine.Parameters;
       "5 the change is not possible, or conflicts with one in progress."
     })
 final class NodesCommand extends CommandGroup {
-  private static final byte[] NO_BODY = new byte[0];
-
   private final StandardStreams streams;
 
   NodesCommand(StandardStreams streams) {
@@ -51,7 +50,7 @@ final class NodesCommand extends CommandGroup {
       description = "Lists the nodes with their addresses, state and replicas.")
   int list(@Mixin AdminOptions options) {
     PlacementClient calls = calls(options);
-    if (calls.printedAsIs("GET", "/admin/nodes")) {
+    if (calls.printedAsIs("/admin/nodes")) {
       return ExitCode.OK;
     }
     TextTable table = new TextTable("NODE", "HTTP", "RAFT", "STANDING", "STATE", "VOTES", "LEADS");
@@ -85,7 +84,7 @@ final class NodesCommand extends CommandGroup {
       @Mixin AdminOptions options) {
     String query =
         parameter("node", node) + "&" + parameter("http", http) + "&" + parameter("raft", raft);
-    return calls(options).change("/admin/nodes/add?" + query, NO_BODY, wait);
+    return calls(options).change("/admin/nodes/add?" + query, Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -98,7 +97,7 @@ final class NodesCommand extends CommandGroup {
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     String query = parameter("node", node) + force.parameter();
-    return calls(options).change("/admin/nodes/drain?" + query, NO_BODY, wait);
+    return calls(options).change("/admin/nodes/drain?" + query, Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -109,7 +108,8 @@ final class NodesCommand extends CommandGroup {
       @Parameters(paramLabel = "NODE") String node,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
-    return calls(options).change("/admin/nodes/undrain?" + parameter("node", node), NO_BODY, wait);
+    return calls(options)
+        .change("/admin/nodes/undrain?" + parameter("node", node), Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -123,7 +123,7 @@ final class NodesCommand extends CommandGroup {
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     String query = parameter("node", old) + "&" + parameter("by", next) + force.parameter();
-    return calls(options).change("/admin/nodes/replace?" + query, NO_BODY, wait);
+    return calls(options).change("/admin/nodes/replace?" + query, Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -140,7 +140,7 @@ final class NodesCommand extends CommandGroup {
       @Mixin AdminOptions options) {
     PlacementClient calls = calls(options);
     String path = "/admin/nodes/remove?" + parameter("node", node);
-    return calls.change(path, NO_BODY, wait, () -> calls.listed(node));
+    return calls.change(path, Bytes.EMPTY, wait, () -> calls.listed(node));
   }
 
   @Command(
@@ -177,7 +177,7 @@ final class NodesCommand extends CommandGroup {
       description = "Spreads replicas and leadership evenly over all active nodes.")
   int spread(@Mixin ForceOption force, @Mixin WaitOptions wait, @Mixin AdminOptions options) {
     String query = force.parameter().replace('&', '?');
-    return calls(options).change("/admin/groups/spread" + query, NO_BODY, wait);
+    return calls(options).change("/admin/groups/spread" + query, Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -209,7 +209,7 @@ final class NodesCommand extends CommandGroup {
     }
     String before = newest.getNotBefore().toInstant().toString();
     String query = parameter("node", node) + "&" + parameter("before", before);
-    new AdminClient(options).ask("POST", "/admin/nodes/revoke-certificates?" + query, NO_BODY);
+    options.client().post("/admin/nodes/revoke-certificates?" + query, Bytes.EMPTY);
     spec.commandLine()
         .getOut()
         .println("certificates of " + node + " issued before " + before + " are revoked");

@@ -4,6 +4,8 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -21,14 +23,13 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The client for membership and placement changes: requests, prints and awaits them. */
 final class PlacementClient {
-  private static final byte[] NO_BODY = new byte[0];
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int CALM_POLLS = 2;
 
   private final StandardStreams streams;
   private final CommandSpec spec;
   private final AdminOptions options;
-  private final AdminClient calls;
+  private final ApiClient calls;
 
   /** The bytes copied by all snapshot transfers in flight at the last poll. */
   private long copiedBytes;
@@ -37,7 +38,7 @@ final class PlacementClient {
     this.streams = streams;
     this.spec = spec;
     this.options = options;
-    this.calls = new AdminClient(options);
+    this.calls = options.client();
   }
 
   /** {@code name=value} of a query, with {@code value} encoded. */
@@ -46,13 +47,13 @@ final class PlacementClient {
   }
 
   /** Requests a change, prints it and optionally waits for it; returns the exit code. */
-  int change(String path, byte[] body, WaitOptions wait) {
+  int change(String path, Bytes body, WaitOptions wait) {
     return change(path, body, wait, this::unsettled);
   }
 
   /** Requests a change that is complete once {@code open} returns no pending work. */
-  int change(String path, byte[] body, WaitOptions wait, Supplier<List<String>> open) {
-    String response = calls.ask("POST", path, body);
+  int change(String path, Bytes body, WaitOptions wait, Supplier<List<String>> open) {
+    String response = calls.post(path, body);
     if (options.json()) {
       out().println(response.strip());
     } else {
@@ -184,16 +185,16 @@ final class PlacementClient {
   /** The objects of the array at {@code path}. */
   List<JSONObject> list(String path) {
     try {
-      return objects(JSON.parseArray(calls.ask("GET", path, NO_BODY)));
+      return objects(JSON.parseArray(calls.get(path)));
     } catch (JSONException e) {
       throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
     }
   }
 
   /** Prints the raw response if JSON output was requested; returns whether it did. */
-  boolean printedAsIs(String method, String path) {
+  boolean printedAsIs(String path) {
     if (options.json()) {
-      out().println(calls.ask(method, path, NO_BODY).strip());
+      out().println(calls.get(path).strip());
       out().flush();
     }
     return options.json();
@@ -201,7 +202,7 @@ final class PlacementClient {
 
   /** The response body of a GET of {@code path}. */
   String text(String path) {
-    return calls.ask("GET", path, NO_BODY);
+    return calls.get(path);
   }
 
   void print(TextTable table) {

@@ -1,10 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.client.ClusterView;
+import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ClusterStatus.Node;
+import io.raftwood.cli.client.ClusterStatus.Replica;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
@@ -13,95 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The displayed part of the response of {@code GET /admin/status}. Unknown fields are ignored and
- * missing ones become empty, so that the command line works with nodes of other versions.
- *
- * @param clusterId empty when the node has not joined yet
- * @param epoch of the cluster map
- * @param nodes in the map's order
- * @param replicas one for each replica that the queried node knows of
- * @param alarms the queried node's active alarms, one line each
- */
-public record StatusReport(
-    String clusterId, long epoch, List<Node> nodes, List<Replica> replicas, List<String> alarms) {
-  private static final String DOWN = "down";
+/** A {@link ClusterStatus} as people read it. */
+public record StatusReport(ClusterStatus status) {
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
   private static final int STEP = 1024;
-
-  /**
-   * A node of the map.
-   *
-   * @param name its name
-   * @param http its address for clients
-   * @param raft its address for nodes
-   * @param index counts its incarnations
-   * @param standing active, draining or leaving
-   * @param version of its program
-   * @param disk the free and total space of its data directory's file system
-   * @param state whether it is up; if not, the age of its last report
-   */
-  public record Node(
-      String name,
-      String http,
-      String raft,
-      int index,
-      String standing,
-      String version,
-      Disk disk,
-      String state) {}
-
-  /**
-   * A file system.
-   *
-   * @param freeBytes free
-   * @param totalBytes its size, 0 if unknown
-   * @param space the node's rating: ample, short, full, exhausted; a hyphen if unknown
-   */
-  record Disk(long freeBytes, long totalBytes, String space) {
-    /** {@code 12.5 GiB (31%)}, plus the rating unless it is ample; a hyphen if unknown. */
-    @Override
-    public String toString() {
-      if (totalBytes <= 0) {
-        return "-";
-      }
-      double percent = 100.0 * freeBytes / totalBytes;
-      String remark = Set.of("-", "ample").contains(space) ? "" : ", " + space;
-      return String.format(Locale.ROOT, "%s (%.0f%%)%s", size(freeBytes), percent, remark);
-    }
-  }
-
-  /**
-   * A replica.
-   *
-   * @param node the name of its node
-   * @param group its group
-   * @param role in lower case
-   * @param leader the name of the group's leader, {@code -} if unknown
-   * @param term its term
-   * @param commitIndex its commit index
-   * @param appliedIndex its applied index
-   * @param revision its group's revision there
-   * @param snapshotIndex the log index of its newest snapshot, 0 if none
-   * @param age the age of this report
-   * @param copy the progress of a snapshot transfer from the leader
-   */
-  record Replica(
-      String node,
-      String group,
-      String role,
-      String leader,
-      long term,
-      long commitIndex,
-      long appliedIndex,
-      long revision,
-      long snapshotIndex,
-      String age,
-      Optional<String> copy) {}
 
   /**
    * Reads a body.
@@ -110,18 +28,7 @@ public record StatusReport(
    */
   public static StatusReport parse(String json) {
     try {
-      JSONObject root = JSON.parseObject(json);
-      JSONObject nested = root == null ? null : root.getJSONObject("cluster");
-      JSONObject cluster = nested == null ? orEmpty(root) : nested;
-      String id = cluster.getString(nested == null ? "clusterId" : "id");
-      return new StatusReport(
-          id == null ? "" : id,
-          cluster.getLongValue("epoch"),
-          objects(cluster, "nodes").stream().map(StatusReport::node).toList(),
-          objects(orEmpty(root), "replicas").stream().map(StatusReport::replica).toList(),
-          objects(orEmpty(root), "alarms").stream()
-              .map(alarm -> text(alarm, "name") + " " + text(alarm, "detail"))
-              .toList());
+      return new StatusReport(ClusterStatus.parse(json));
     } catch (JSONException e) {
       throw new CommandFailedException(ExitCode.FAILED, "the node's status is not JSON: " + e);
     }
@@ -141,7 +48,7 @@ public record StatusReport(
     }
     titles.add("STATE");
     TextTable table = new TextTable(titles.toArray(String[]::new));
-    for (Node node : nodes) {
+    for (Node node : status.nodes()) {
       List<Object> cells =
           new ArrayList<>(
               List.of(
@@ -151,11 +58,12 @@ public record StatusReport(
                   node.raft(),
                   node.index(),
                   node.standing(),
-                  node.disk()));
+                  free(node.disk())));
       if (!certificates.isEmpty()) {
         cells.add(certificates.getOrDefault(node.name(), "-"));
       }
-      cells.add(node.state());
+      boolean down = node.state().equals(ClusterStatus.DOWN);
+      cells.add(down ? "down for " + age(node.ageMillis()) : node.state());
       table.add(cells.toArray());
     }
     return table;
@@ -176,7 +84,7 @@ public record StatusReport(
             "REVISION",
             "SNAPSHOT",
             "AGE");
-    for (Replica replica : replicas) {
+    for (Replica replica : status.replicas()) {
       table.add(
           replica.group(),
           replica.node(),
@@ -188,7 +96,7 @@ public record StatusReport(
           lag(replica),
           replica.revision(),
           replica.snapshotIndex(),
-          replica.age());
+          age(replica.ageMillis()));
     }
     return table;
   }
@@ -196,9 +104,10 @@ public record StatusReport(
   /** A line for each replica that is copying a snapshot. */
   List<String> copies() {
     List<String> lines = new ArrayList<>();
-    for (Replica replica : replicas) {
+    for (Replica replica : status.replicas()) {
       replica
           .copy()
+          .map(StatusReport::progress)
           .ifPresent(copy -> lines.add(replica.group() + ": " + replica.node() + " " + copy));
     }
     return lines;
@@ -226,7 +135,8 @@ public record StatusReport(
 
   /** A summary of a node's roles: {@code leader of data-0, meta}, or else its other roles. */
   public String roleOf(String name) {
-    List<Replica> own = replicas.stream().filter(replica -> replica.node().equals(name)).toList();
+    List<Replica> own =
+        status.replicas().stream().filter(replica -> replica.node().equals(name)).toList();
     String led =
         own.stream()
             .filter(replica -> replica.role().equals("leader"))
@@ -244,7 +154,7 @@ public record StatusReport(
   /** The replication lag of {@code replica} behind the highest commit index in its group. */
   long lag(Replica replica) {
     long highest =
-        replicas.stream()
+        status.replicas().stream()
             .filter(other -> other.group().equals(replica.group()))
             .mapToLong(Replica::commitIndex)
             .max()
@@ -252,68 +162,20 @@ public record StatusReport(
     return Math.max(0, highest - replica.appliedIndex());
   }
 
-  private static Node node(JSONObject node) {
-    return new Node(
-        text(node, "name"),
-        text(node, "http"),
-        text(node, "raft"),
-        node.getIntValue("index"),
-        text(node, "standing"),
-        text(node, "version"),
-        new Disk(
-            node.getLongValue("diskFreeBytes"),
-            node.getLongValue("diskTotalBytes"),
-            text(node, "diskRoom")),
-        state(node));
-  }
-
-  /** Older nodes report no state, so it is derived from the age of the report. */
-  private static String state(JSONObject node) {
-    boolean current = ClusterView.isCurrent(node);
-    String state = node.containsKey("ageMillis") ? current ? "up" : DOWN : "-";
-    String said = node.getString("state");
-    String shown = said == null ? state : said;
-    return shown.equals(DOWN) ? DOWN + " for " + age(node) : shown;
-  }
-
-  private static String age(JSONObject reported) {
-    long seconds = reported.getLongValue("ageMillis") / 1_000;
-    return seconds < 1
-        ? "now"
-        : Duration.ofSeconds(seconds).toString().substring(2).toLowerCase(Locale.ROOT);
-  }
-
-  private static Replica replica(JSONObject replica) {
-    boolean current = ClusterView.isCurrent(replica);
-    return new Replica(
-        text(replica, "node"),
-        text(replica, "group"),
-        current ? text(replica, "role").toLowerCase(Locale.ROOT) : DOWN,
-        current ? text(replica, "leader") : "-",
-        replica.getLongValue("term"),
-        replica.getLongValue("commitIndex"),
-        replica.getLongValue("appliedIndex"),
-        replica.getLongValue("revision"),
-        replica.getLongValue("snapshotIndex"),
-        age(replica),
-        Optional.ofNullable(replica.getJSONObject("copy")).map(StatusReport::progress));
-  }
-
-  private static JSONObject orEmpty(JSONObject object) {
-    return object == null ? new JSONObject() : object;
-  }
-
-  private static String text(JSONObject object, String key) {
-    String text = object.getString(key);
-    return text == null ? "-" : text;
-  }
-
-  static List<JSONObject> objects(JSONObject object, String key) {
-    JSONArray array = object.getJSONArray(key);
-    List<JSONObject> objects = new ArrayList<>();
-    for (int i = 0; array != null && i < array.size(); i++) {
-      objects.add(array.getJSONObject(i));
+  /** {@code 12.5 GiB (31%)}, plus the rating unless it is ample; a hyphen if unknown. */
+  private static String free(ClusterStatus.Disk disk) {
+    if (disk.totalBytes() <= 0) {
+      return "-";
     }
-    return objects;
+    double percent = 100.0 * disk.freeBytes() / disk.totalBytes();
+    boolean plain = Set.of(ClusterStatus.UNKNOWN, "ample").contains(disk.space());
+    String remark = plain ? "" : ", " + disk.space();
+    return String.format(Locale.ROOT, "%s (%.0f%%)%s", size(disk.freeBytes()), percent, remark);
+  }
+
+  private static String age(long millis) {
+    return millis < 1_000
+        ? "now"
+        : Duration.ofSeconds(millis / 1_000).toString().substring(2).toLowerCase(Locale.ROOT);
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
@@ -54,7 +55,7 @@ final class TableCommand extends CommandGroup {
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     return new PlacementClient(streams, spec, options)
-        .change("/admin/table/apply", content(file), wait);
+        .change("/admin/table/apply", Bytes.wrap(content(file)), wait);
   }
 
   private byte[] content(Path file) {

@@ -2,6 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -31,7 +33,6 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin time", "  raftwood admin time step"})
 final class TimeCommand implements Callable<Integer> {
-  private static final byte[] NO_BODY = new byte[0];
   private static final String FAILURE = "failure";
   private static final String LEAD = "leadMillis";
 
@@ -47,7 +48,7 @@ final class TimeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String response = new AdminClient(options).ask("GET", "/admin/time", NO_BODY);
+    String response = options.client().get("/admin/time");
     print(spec.commandLine().getOut(), options.json() ? response : lags(groups(response)));
     return complete(groups(response)) ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
@@ -68,9 +69,9 @@ final class TimeCommand implements Callable<Integer> {
   int step(
       @Mixin AdminOptions asked,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
-    AdminClient calls = new AdminClient(asked);
+    ApiClient calls = asked.client();
     PrintWriter err = spec.commandLine().getErr();
-    List<JSONObject> before = groups(calls.ask("GET", "/admin/time", NO_BODY));
+    List<JSONObject> before = groups(calls.get("/admin/time"));
     print(err, lags(before));
     if (!complete(before)) {
       throw new CommandFailedException(
@@ -85,7 +86,7 @@ final class TimeCommand implements Callable<Integer> {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the time was not stepped");
     }
     err.flush();
-    String response = calls.ask("POST", "/admin/time/step", NO_BODY);
+    String response = calls.post("/admin/time/step", Bytes.EMPTY);
     TextTable table = new TextTable("GROUP", "STEPPED");
     groups(response).forEach(group -> table.add(group.getString("group"), lag(group)));
     print(spec.commandLine().getOut(), asked.json() ? response : table.toString());

@@ -3,7 +3,9 @@ package io.raftwood.cli.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
@@ -15,7 +17,6 @@ import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.Feature;
 import java.io.Console;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -51,7 +52,6 @@ public final class UserCommand extends CommandGroup {
   private static final String DATABASES_RULE =
       "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0.";
   private static final int LINE_BYTES_MAX = 1 << 16;
-  private static final byte[] NO_BODY = new byte[0];
 
   private final StandardStreams streams;
 
@@ -96,7 +96,7 @@ public final class UserCommand extends CommandGroup {
       @Mixin DatabaseOptions scope,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
-    AdminClient calls = new AdminClient(options);
+    ApiClient calls = options.client();
     String databases = parameter(calls, scope.databases);
     String roles = wanted.roles.orElseGet(() -> usualRoles(calls));
     put(calls, name, "new&roles=" + roles + databases, newPassword(password));
@@ -112,7 +112,7 @@ public final class UserCommand extends CommandGroup {
       @Parameters(paramLabel = "NAME") String name,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
-    put(new AdminClient(options), name, "password", newPassword(password));
+    put(options.client(), name, "password", newPassword(password));
     out().println("changed " + name);
     return ExitCode.OK;
   }
@@ -130,9 +130,9 @@ public final class UserCommand extends CommandGroup {
               description = DATABASES_RULE)
           String databases,
       @Mixin AdminOptions options) {
-    AdminClient calls = new AdminClient(options);
+    ApiClient calls = options.client();
     String query = "name=" + checked(name) + parameter(calls, Optional.of(databases));
-    calls.ask("POST", "/admin/users/confine?" + query, NO_BODY);
+    calls.post("/admin/users/confine?" + query, Bytes.EMPTY);
     out().println("changed " + name + ": databases " + databases);
     return ExitCode.OK;
   }
@@ -142,7 +142,7 @@ public final class UserCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Removes a user. The last admin cannot be removed.")
   int rm(@Parameters(paramLabel = "NAME") String name, @Mixin AdminOptions options) {
-    new AdminClient(options).ask("POST", "/admin/users/remove?name=" + checked(name), NO_BODY);
+    options.client().post("/admin/users/remove?name=" + checked(name), Bytes.EMPTY);
     out().println("removed " + name);
     return ExitCode.OK;
   }
@@ -152,7 +152,7 @@ public final class UserCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Lists users, roles and databases.")
   int list(@Mixin AdminOptions options) {
-    String body = new AdminClient(options).ask("GET", "/admin/users", NO_BODY);
+    String body = options.client().get("/admin/users");
     if (options.json()) {
       out().println(body.strip());
       return ExitCode.OK;
@@ -187,7 +187,7 @@ public final class UserCommand extends CommandGroup {
       @Mixin DatabaseOptions scope,
       @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
       @Mixin AdminOptions options) {
-    AdminClient calls = new AdminClient(options);
+    ApiClient calls = options.client();
     String databases = parameter(calls, scope.databases);
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
       for (var next = users.next(); next.isPresent(); next = users.next()) {
@@ -195,14 +195,14 @@ public final class UserCommand extends CommandGroup {
         String password = next.get().password();
         String roles;
         try {
-          roles = wanted.roles.orElseGet(() -> usualRoles(calls));
+          roles = wanted.roles.isPresent() ? wanted.roles.get() : usualRoles(calls);
           put(calls, name, (replace ? "any" : "new") + "&roles=" + roles + databases, password);
         } catch (CommandFailedException e) {
           throw users.stopped(e);
         }
         if (roles.contains("admin")) {
           // The first admin authorizes the later requests, unless a user was given.
-          calls.asIfUnnamed(CredentialOptions.header(name, password));
+          calls = calls.withDefaultUser(CredentialOptions.header(name, password));
         }
         out().println("added " + name + ": " + roles + scope.shown());
       }
@@ -214,7 +214,7 @@ public final class UserCommand extends CommandGroup {
   }
 
   /** Checks the level first: an older node would ignore the parameter, and grant all databases. */
-  private String parameter(AdminClient calls, Optional<String> databases) {
+  private String parameter(ApiClient calls, Optional<String> databases) {
     if (databases.isEmpty()) {
       return "";
     }
@@ -222,7 +222,7 @@ public final class UserCommand extends CommandGroup {
       throw CommandFailedException.usage(
           "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
     }
-    int level = JSON.parseObject(calls.ask("GET", "/admin/level", NO_BODY)).getIntValue("level");
+    int level = JSON.parseObject(calls.get("/admin/level")).getIntValue("level");
     if (!Feature.CONFINED_USERS.isEnabledAt(level)) {
       throw new CommandFailedException(
           ExitCode.FAILED,
@@ -232,16 +232,13 @@ public final class UserCommand extends CommandGroup {
     return "&databases=" + databases.get();
   }
 
-  private static String usualRoles(AdminClient calls) {
-    boolean first = JSON.parseArray(calls.ask("GET", "/admin/users", NO_BODY)).isEmpty();
+  private static String usualRoles(ApiClient calls) {
+    boolean first = JSON.parseArray(calls.get("/admin/users")).isEmpty();
     return first ? ALL_ROLES : USUAL_ROLES;
   }
 
-  private void put(AdminClient calls, String name, String rule, String password) {
-    calls.ask(
-        "POST",
-        "/admin/users/put?name=" + checked(name) + "&rule=" + rule,
-        password.getBytes(StandardCharsets.UTF_8));
+  private void put(ApiClient calls, String name, String rule, String password) {
+    calls.post("/admin/users/put?name=" + checked(name) + "&rule=" + rule, Bytes.utf8(password));
   }
 
   private String checked(String name) {

@@ -1,10 +1,11 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
-import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.Pause;
 import io.raftwood.server.config.HttpConfig;
 import java.io.IOException;
@@ -85,8 +86,8 @@ final class WaitReadyCommand implements Callable<Integer> {
   /** Why the node is not ready; empty when it is. */
   private String response(String endpoint) {
     try {
-      NodeClient.Response response = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
-      String body = response.body().strip().replace("\n", "; ");
+      ApiResponse response = client.get(endpoint, "/readyz", ASK_TIMEOUT);
+      String body = response.text().strip().replace("\n", "; ");
       return response.status() == 200 ? "" : "HTTP " + response.status() + " " + body;
     } catch (IOException e) {
       return "nothing (no response on its HTTP port)";

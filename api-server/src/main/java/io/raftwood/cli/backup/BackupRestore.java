@@ -5,6 +5,8 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
@@ -22,7 +24,6 @@ import java.util.stream.Collectors;
 final class BackupRestore {
   private static final int ID_BYTES = 16;
   private static final Duration HARMLESS_LEAD = Duration.ofMinutes(1);
-  private static final Bytes NOTHING = Bytes.of('\n');
 
   private final CommandSession session;
   private final TransferProgress pace;
@@ -69,13 +70,12 @@ final class BackupRestore {
                 "pins",
                 manifest.pins().entrySet().stream()
                     .map(pin -> pin.getKey() + ":" + pin.getValue())
-                    .collect(Collectors.joining(",")))
-            .withBody(NOTHING));
+                    .collect(Collectors.joining(","))));
     pace.expect(reader.size());
     for (Manifest.Part part : manifest.parts()) {
       reader.read(part, (payload, items) -> put(id, part, shift.page(part, payload), items));
     }
-    session.send(request("end", id).withBody(NOTHING));
+    session.send(request("end", id));
     report(cluster, shift);
     if (refused > 0) {
       throw incomplete(conflicts.find(reader, manifest));
@@ -115,7 +115,8 @@ final class BackupRestore {
   }
 
   static ApiRequest request(String call, String id) {
-    return ApiRequest.read("/admin/restore/" + call, ClusterSummary.CLUSTER).with("id", id);
+    return ApiRequest.post("/admin/restore/" + call, Target.CLUSTER, Retry.SEQUENTIAL)
+        .with("id", id);
   }
 
   private void put(String id, Manifest.Part part, Bytes payload, int items) {

@@ -7,6 +7,7 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
@@ -70,7 +71,7 @@ final class BackupSave {
     JSONObject facts = new JSONObject();
     facts.put("created", Instant.now().toString());
     facts.put("cluster", cluster.map());
-    ApiRequest users = ApiRequest.read("/admin/users", ClusterSummary.CLUSTER);
+    ApiRequest users = ApiRequest.read("/admin/users", Target.CLUSTER);
     facts.put("users", JSON.parseArray(session.send(users).body().toUtf8()));
     return facts;
   }

@@ -1,20 +1,15 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.client.ApiRequest;
-import io.raftwood.cli.client.ClusterView;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.SlotRange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A summary of a cluster's {@code /admin/status}.
+ * A cluster's data groups, and the nodes to read them from.
  *
  * @param id of the cluster
  * @param map the cluster map as it is shown
@@ -31,15 +26,10 @@ import java.util.stream.Stream;
  */
 public record ClusterSummary(
     String id, JSONObject map, List<Group> groups, Map<String, String> addresses) {
-  private static final String STATUS = "raftwood admin status";
-
   /** Retries for a group whose nodes are all up: a new group is not reported at once. */
   private static final int RETRIES = 10;
 
   private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
-
-  /** The cluster, for messages. */
-  public static final Target CLUSTER = new Target("the cluster", STATUS, STATUS);
 
   /**
    * A group.
@@ -68,31 +58,29 @@ public record ClusterSummary(
   }
 
   private static ClusterSummary ask(CommandSession session, int retries) {
-    ApiRequest request = ApiRequest.read("/admin/status", CLUSTER);
-    JSONObject status = JSON.parseObject(session.status(request).body().toUtf8());
-    JSONObject map = status == null ? null : status.getJSONObject("cluster");
-    if (map == null) {
+    ClusterStatus status = session.status();
+    if (status.map().isEmpty()) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
           "none of the nodes that responded belongs to a cluster: it has not formed yet, or"
               + " their disks are empty; give other nodes with --endpoints");
     }
-
-    Map<String, String> known = new LinkedHashMap<>();
-    for (JSONObject node : objects(map, "nodes")) {
-      known.put(node.getString("name"), node.getString("http"));
+    JSONObject map = status.map().get();
+    if (!map.containsKey("groups")) {
+      throw new JSONException("the status has no groups");
     }
-    Map<String, String> addresses = session.ofNodes(known);
-    List<JSONObject> replicas =
-        objects(status, "replicas").stream().filter(ClusterView::isCurrent).toList();
+    Map<String, String> addresses = session.ofNodes(status.addresses(node -> true));
     Set<String> up =
-        replicas.stream().map(replica -> replica.getString("node")).collect(Collectors.toSet());
+        status.replicas().stream()
+            .filter(ClusterStatus.Replica::isCurrent)
+            .map(ClusterStatus.Replica::node)
+            .collect(Collectors.toSet());
     List<Group> groups = new ArrayList<>();
-    for (JSONObject group : dataGroups(map)) {
-      String name = group.getString("name");
-      List<String> voters = group.getList("voters", String.class);
-      List<String> leaders = nodes(replicas, name, Set.of("LEADER"));
-      List<String> followers = nodes(replicas, name, Set.of("FOLLOWER", "CANDIDATE"));
+    for (ClusterStatus.Group group : dataGroups(status)) {
+      String name = group.name();
+      List<String> voters = group.voters();
+      List<String> leaders = status.nodesIn(group, Set.of("leader"));
+      List<String> followers = status.nodesIn(group, Set.of("follower", "candidate"));
       boolean lost = leaders.isEmpty() && 2 * followers.size() <= voters.size();
       if (lost && retries > 0 && up.containsAll(voters)) {
         TransferProgress.pause(REPORT_INTERVAL.toNanos());
@@ -108,30 +96,22 @@ public record ClusterSummary(
       groups.add(
           new Group(
               name,
-              slotsOf(group),
+              new SlotRange(group.firstSlot(), group.endSlot()),
               voting,
               Stream.concat(voting.stream(), voters.stream()).distinct().toList()));
     }
-    return new ClusterSummary(map.getString("id"), map, List.copyOf(groups), addresses);
+    return new ClusterSummary(status.id(), map, List.copyOf(groups), addresses);
   }
 
-  /** The slots that a group of the map, or a view, names. */
-  static SlotRange slotsOf(JSONObject group) {
-    return new SlotRange(group.getIntValue("firstSlot"), group.getIntValue("endSlot"));
+  /** The slots that a view names. */
+  static SlotRange slotsOf(JSONObject view) {
+    return new SlotRange(view.getIntValue("firstSlot"), view.getIntValue("endSlot"));
   }
 
-  private static List<JSONObject> dataGroups(JSONObject map) {
-    return objects(map, "groups").stream()
-        .filter(group -> !slotsOf(group).isEmpty() && !group.getString("name").startsWith("cache-"))
-        .sorted(Comparator.comparingInt(group -> slotsOf(group).from()))
-        .toList();
-  }
-
-  private static List<String> nodes(List<JSONObject> replicas, String group, Set<String> roles) {
-    return replicas.stream()
-        .filter(replica -> group.equals(replica.getString("group")))
-        .filter(replica -> roles.contains(String.valueOf(replica.getString("role"))))
-        .map(replica -> replica.getString("node"))
+  private static List<ClusterStatus.Group> dataGroups(ClusterStatus status) {
+    return status.groups().stream()
+        .filter(group -> group.firstSlot() < group.endSlot() && !group.isCache())
+        .sorted(Comparator.comparingInt(ClusterStatus.Group::firstSlot))
         .toList();
   }
 
@@ -149,13 +129,5 @@ public record ClusterSummary(
             + (up.isEmpty() ? " none is up" : " only " + survivors + " is up with its data")
             + "; start the others with their disks, or, if those are lost, see docs/operations/cluster.md,"
             + " A majority is lost for good");
-  }
-
-  private static List<JSONObject> objects(JSONObject parent, String name) {
-    JSONArray array = parent.getJSONArray(name);
-    if (array == null) {
-      throw new JSONException("the status has no " + name);
-    }
-    return array.toList(JSONObject.class);
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -20,9 +21,6 @@ import java.util.function.Consumer;
 public final class GroupReader implements AutoCloseable {
   /** The page size: cheap for a node to serve, and a restore's unit of work. */
   private static final int PAGE_BYTES = 256 * 1024;
-
-  /** A placeholder body, since a request without a body would be sent as a GET. */
-  static final Bytes NOTHING = Bytes.of('\n');
 
   private final CommandSession session;
   private final String endpoint;
@@ -44,8 +42,10 @@ public final class GroupReader implements AutoCloseable {
   /** Opens a view of {@code group} on the node at {@code endpoint}, if that responds at all. */
   static GroupReader open(CommandSession session, String endpoint, String group) {
     session.requireAlive(endpoint);
-    ApiRequest begin = ApiRequest.read("/admin/backup/begin", target(group)).with("group", group);
-    Bytes body = session.sendTo(endpoint, begin.withBody(NOTHING)).body();
+    ApiRequest begin =
+        ApiRequest.post("/admin/backup/begin", target(group), Retry.SEQUENTIAL)
+            .with("group", group);
+    Bytes body = session.sendTo(endpoint, begin).body();
     return new GroupReader(session, endpoint, JSON.parseObject(body.toUtf8()));
   }
 
@@ -99,9 +99,9 @@ public final class GroupReader implements AutoCloseable {
   /** Releases the view. If that fails, the node closes it after an idle timeout. */
   @Override
   public void close() {
-    ApiRequest end = ApiRequest.read("/admin/backup/end", target);
+    ApiRequest end = ApiRequest.post("/admin/backup/end", target, Retry.SEQUENTIAL);
     try {
-      session.sendTo(endpoint, end.with("view", view.getString("view")).withBody(NOTHING));
+      session.sendTo(endpoint, end.with("view", view.getString("view")));
     } catch (CommandFailedException e) {
       session.warn(
           "raftwood: "

@@ -8,6 +8,8 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.ParallelRequests;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -151,9 +153,8 @@ final class OpenBackup implements AutoCloseable {
   }
 
   private ApiRequest request(String call) {
-    return ApiRequest.read("/admin/backup/" + call, ClusterSummary.CLUSTER)
-        .with("backup", id)
-        .withBody(GroupReader.NOTHING);
+    return ApiRequest.post("/admin/backup/" + call, Target.CLUSTER, Retry.SEQUENTIAL)
+        .with("backup", id);
   }
 
   private static Stream<ApiResponse> successes(List<ApiResponse> responses) {

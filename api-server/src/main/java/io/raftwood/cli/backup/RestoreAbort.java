@@ -46,7 +46,7 @@ final class RestoreAbort {
 
   private static void end(CommandSession session, String id) {
     try {
-      session.send(BackupRestore.request("end", id).withBody(GroupReader.NOTHING));
+      session.send(BackupRestore.request("end", id));
     } catch (CommandFailedException e) {
       // Expected if any group lacks the mark; the groups that had it have removed it.
       if (!e.token().equals(BackupRefusals.NO_SUCH_RESTORE)) {

@@ -1,228 +1,116 @@
 package io.raftwood.cli.client;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The HTTP client with failover: it tries the nodes in turn until one gives a definite response. It
- * moves on after a connection failure, a slow response or a transient error. A write is retried
- * with the same idempotency key, so it is applied once. The first attempt to arrive decides the
- * outcome, even a rejection, so all definite responses agree. Not thread-safe.
+ * moves on after a connection failure, a slow response or a transient error, as far as the
+ * request's {@link Retry} allows. Not thread-safe.
  */
-final class ApiClient {
-  /** A node responds within ten seconds, by default, if it can. */
-  private static final Duration ATTEMPT = Duration.ofSeconds(12);
-
-  /** With less time left, an attempt would only make the outcome of a write unknown. */
-  private static final Duration ATTEMPT_MIN = Duration.ofMillis(500);
-
-  private static final Duration PAUSE = Duration.ofMillis(250);
-
-  private static final String UNKNOWN = "outcome-unknown";
-  private static final String DISK_FULL = "disk-full";
-
-  /** Transient errors, which a retry on this or another node may not get. */
-  static final Set<String> PASSING = Set.of("no-quorum", "overloaded", "not-ready", UNKNOWN);
-
-  private final NodeHttpClient http;
+public final class ApiClient {
+  private final NodeClient http;
+  private final FailoverPolicy policy;
 
   /** The endpoints in the order in which they are tried, unresponsive ones last. */
   private final List<String> endpoints;
 
-  private final Duration limit;
-  private final ApiRefusals refusals;
   private String respondedLast;
 
-  /**
-   * Creates a client of {@code endpoints}.
-   *
-   * @param limit the timeout of each request, including retries
-   * @param refusals turns rejections into exceptions
-   * @throws CommandFailedException (usage) if an endpoint is not a valid {@link NodeUrl}
-   */
-  ApiClient(List<String> endpoints, Duration limit, Identity identity, ApiRefusals refusals) {
-    this.http = new NodeHttpClient(identity);
-    endpoints.forEach(NodeUrl::parse);
+  public ApiClient(List<String> endpoints, Identity identity, FailoverPolicy policy) {
     identity.encryption().prepare(endpoints);
+    this.http = new NodeClient(identity);
+    this.policy = policy;
     this.endpoints = new ArrayList<>(endpoints);
-    this.respondedLast = endpoints.get(0);
-    this.limit = limit;
-    this.refusals = refusals;
+  }
+
+  /** A client that sends {@code header} as authorization, unless this one has a user. */
+  public ApiClient withDefaultUser(String header) {
+    Identity user = new Identity(Optional.of(header), http.identity().encryption());
+    return http.named() ? this : new ApiClient(endpoints, user, policy);
   }
 
   /**
-   * Returns the successful response: status 200 without {@code Error}, or one that reports diverged
-   * copies.
+   * Returns the successful response.
    *
    * @throws CommandFailedException when there is none
    */
-  ApiResponse send(ApiRequest request) {
-    if (!request.mayBeAskedTwice() && endpoints.size() > 1) {
-      // This request goes to one node at a time, so first find one that responds.
-      send(ApiRequest.read("/livez", request.target()));
+  public ApiResponse send(ApiRequest request) {
+    if (request.retry() != Retry.HEDGED && endpoints.size() > 1) {
+      probe(request.target());
     }
-    Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
-    while (!tries.settledInRound(endpoints) && !tries.settledInPause()) {
-      if (!tries.worthAnotherRound()) {
-        throw tries.failure();
+    return checked(request, new Attempts(http, policy, request).onAny(endpoints));
+  }
+
+  /** The body of a {@code GET}. */
+  public String get(String uri) {
+    return send(ApiRequest.of("GET", uri)).text();
+  }
+
+  /** The response body of a {@code POST} that is executed at most once. */
+  public String post(String uri, Bytes body) {
+    return send(ApiRequest.of("POST", uri).withBody(body)).text();
+  }
+
+  /**
+   * Starts or polls a job with a {@code POST} that is safe to repeat. The responding node runs it,
+   * so it is tried first from now on.
+   */
+  public String poll(String uri) {
+    ApiResponse reply = send(ApiRequest.post(uri, Target.CLUSTER, Retry.HEDGED));
+    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(reply.endpoint())));
+    return reply.text();
+  }
+
+  /** Finds a node that responds, for a request that goes to one node at a time. */
+  private void probe(Target target) {
+    try {
+      send(ApiRequest.read("/livez", target));
+    } catch (CommandFailedException e) {
+      // Rounds have used up the timeout. Without them, the request itself reports what is wrong.
+      if (policy.repeatsRounds()) {
+        throw e;
       }
     }
-    endpoints.sort(Comparator.comparing(tries.questions::awaits));
-    respondedLast = tries.reply.endpoint();
-    return tries.reply();
   }
 
   /** Like {@link #send}, but with a single attempt, on the node that responded last. */
   ApiResponse sendOnce(ApiRequest request) {
-    Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
-    tries.ask(respondedLast);
-    if (!tries.settledWithin(least(ATTEMPT, limit))) {
-      throw tries.failure();
-    }
-    return tries.reply();
+    String endpoint = Objects.requireNonNullElse(respondedLast, endpoints.get(0));
+    return checked(request, new Attempts(http, policy, request).onceOn(endpoint));
   }
 
-  /** Sends a read to all nodes and returns the successful responses that arrive promptly. */
-  List<ApiResponse> sendToEach(ApiRequest request) {
-    return ParallelRequests.ofAll(
-            endpoints,
-            least(ParallelRequests.PATIENCE, limit),
-            endpoint -> () -> http.send(endpoint, request, limit))
-        .values()
-        .stream()
-        .flatMap(said -> said.response().stream())
-        .filter(said -> said.status() == 200 && said.error().isEmpty())
-        .toList();
+  private ApiResponse checked(ApiRequest request, ApiResponse reply) {
+    respondedLast = reply.endpoint();
+    policy.requireSuccess(request, reply, http.named());
+    return reply;
   }
 
-  private static Duration least(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
+  /** Sends a read to {@code nodes} and returns the successful responses that arrive promptly. */
+  List<ApiResponse> sendToEach(List<String> nodes, ApiRequest request) {
+    Duration wait = Attempts.least(ParallelRequests.PATIENCE, policy.timeout());
+    return http.sendToEach(nodes, wait, node -> request).stream().filter(ApiResponse::ok).toList();
   }
 
-  /** The attempts of one request. */
-  private final class Tries {
-    private final ParallelRequests<ApiResponse> questions = new ParallelRequests<>();
-    private final ApiRequest request;
-    private final long end;
-    private final Map<String, String> reasons = new LinkedHashMap<>();
-    private ApiResponse reply;
-    private boolean reachable;
-    private boolean mayBeDone;
-    private boolean responseLost;
-
-    Tries(ApiRequest request, long end) {
-      this.request = request;
-      this.end = end;
+  /**
+   * Responses with the cluster's status, the most complete {@link ClusterStatus.View} first. All
+   * nodes are asked only if the first to respond has an incomplete one.
+   */
+  public List<ApiResponse> statuses() {
+    ApiResponse first = send(ClusterStatus.REQUEST);
+    List<ApiResponse> all = new ArrayList<>(List.of(first));
+    if (ClusterStatus.view(first) != ClusterStatus.View.COMPLETE) {
+      List<String> others = new ArrayList<>(endpoints);
+      others.remove(first.endpoint());
+      all.addAll(sendToEach(others, ClusterStatus.REQUEST));
+      all.sort(Comparator.comparing(ClusterStatus::view).reversed());
     }
-
-    /** Tries each endpoint that has no attempt in flight, until a response is definite. */
-    boolean settledInRound(List<String> endpoints) {
-      reachable = false;
-      for (String endpoint : endpoints) {
-        if (!questions.awaits(endpoint) && maySend()) {
-          ask(endpoint);
-          if (settledWithin(patience(endpoints.size()))) {
-            return true;
-          }
-        }
-      }
-      return false;
-    }
-
-    boolean settledInPause() {
-      return worthAnotherRound() && settledWithin(least(PAUSE, left()));
-    }
-
-    private void ask(String endpoint) {
-      Duration attempt = least(ATTEMPT, left());
-      reasons.put(endpoint, "no response");
-      questions.ask(endpoint, attempt, () -> http.send(endpoint, request, attempt));
-    }
-
-    /** The delay before the next node is tried; for hedged requests, all fit in half the time. */
-    private Duration patience(int nodes) {
-      return request.mayBeAskedTwice()
-          ? least(ParallelRequests.PATIENCE, left().dividedBy(2L * nodes))
-          : least(ATTEMPT, left());
-    }
-
-    private Duration left() {
-      return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
-    }
-
-    private boolean maySend() {
-      return left().compareTo(ATTEMPT_MIN) >= 0
-          && (request.mayBeRepeated() || !responseLost && !questions.awaitsSomebody());
-    }
-
-    /** Whether the next response arrives in time and is definite. */
-    private boolean settledWithin(Duration wait) {
-      Optional<ParallelRequests.Result<ApiResponse>> next = questions.next(wait);
-      return next.isPresent() && settledBy(next.get());
-    }
-
-    private boolean settledBy(ParallelRequests.Result<ApiResponse> next) {
-      next.failure().ifPresent(failure -> failed(next.endpoint(), failure));
-      if (next.response().isEmpty()) {
-        return false;
-      }
-      reply = next.response().get();
-      reachable = true;
-      mayBeDone |= reply.error().equals(UNKNOWN);
-      reasons.put(reply.endpoint(), reply.error());
-      return !PASSING.contains(reply.error()) && !(mayBeDone() && isDiskFull());
-    }
-
-    private void failed(String endpoint, IOException failure) {
-      reasons.put(endpoint, HttpExchange.reason(failure));
-      if (!(failure instanceof NotSentException)) {
-        reachable = true;
-        responseLost = true;
-        mayBeDone |= request.idempotencyKey().isPresent();
-      }
-    }
-
-    private boolean mayBeDone() {
-      return mayBeDone || request.idempotencyKey().isPresent() && questions.awaitsSomebody();
-    }
-
-    /** False if every connection was refused: an immediate retry would be refused too. */
-    boolean worthAnotherRound() {
-      return questions.awaitsSomebody() ? !left().isZero() : (reachable || mayBeDone) && maySend();
-    }
-
-    ApiResponse reply() {
-      if (reply.status() == 200 && reply.error().isEmpty() || reply.diverged()) {
-        return reply;
-      }
-      if (isDiskFull()) {
-        throw UnavailableMessage.diskFull(request, reply);
-      }
-      throw AuthFailures.refusal(request, reply, http.named()).orElse(refusals.of(request, reply));
-    }
-
-    /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
-    private boolean isDiskFull() {
-      return reply.error().equals(DISK_FULL);
-    }
-
-    CommandFailedException failure() {
-      String all =
-          reasons.entrySet().stream()
-              .map(entry -> "\n  " + entry.getKey() + ": " + entry.getValue())
-              .collect(Collectors.joining());
-      return mayBeDone()
-          ? UnavailableMessage.unknown(request, all)
-          : UnavailableMessage.unavailable(request, all, reachable || questions.awaitsSomebody());
-    }
+    return all;
   }
 }

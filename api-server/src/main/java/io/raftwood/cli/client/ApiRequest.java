@@ -4,35 +4,61 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
 /**
- * A request to any node. It is a {@code POST} if it has a body or an idempotency key.
+ * A request to any node.
  *
  * @param target its subject, for messages
+ * @param method a {@code GET} becomes a {@code POST} when it gets a body
  * @param path with the slash, without the query
  * @param query percent-encoded, without the question mark
  * @param body may be empty
  * @param type the content type of the body
- * @param idempotencyKey of every write, and of no read
+ * @param idempotencyKey lets nodes recognize a write that is sent again
  */
 public record ApiRequest(
     Target target,
+    String method,
     String path,
     String query,
     Bytes body,
     String type,
-    Optional<String> idempotencyKey) {
+    Optional<String> idempotencyKey,
+    Retry retry) {
   private static final String BYTES = "application/octet-stream";
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final String UNRESERVED =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
   private static final String DIGITS = "0123456789ABCDEF";
 
-  public static ApiRequest read(String path, Target target) {
-    return new ApiRequest(target, path, "", Bytes.EMPTY, BYTES, Optional.empty());
+  public ApiRequest {
+    method = method.equals("GET") && !body.isEmpty() ? "POST" : method;
+  }
+
+  /** A request about the cluster. Unless it is a {@code GET}, it is executed at most once. */
+  public static ApiRequest of(String method, String uri) {
+    return of(method, uri, Target.CLUSTER);
+  }
+
+  private static ApiRequest of(String method, String uri, Target target) {
+    String[] parts = uri.split("\\?", 2);
+    String query = parts.length > 1 ? parts[1] : "";
+    Retry retry = method.equals("GET") ? Retry.HEDGED : Retry.AT_MOST_ONCE;
+    return new ApiRequest(
+        target, method, parts[0], query, Bytes.EMPTY, BYTES, Optional.empty(), retry);
+  }
+
+  /** A {@code POST} without an idempotency key. */
+  public static ApiRequest post(String uri, Target target, Retry retry) {
+    return of("POST", uri, target).withRetry(retry);
+  }
+
+  public static ApiRequest read(String uri, Target target) {
+    return of("GET", uri, target);
   }
 
   /** A write, which is applied once however often it is sent. */
   public static ApiRequest write(String path, Target target, String idempotencyKey) {
-    return new ApiRequest(target, path, "", Bytes.EMPTY, BYTES, Optional.of(idempotencyKey));
+    return new ApiRequest(
+        target, "POST", path, "", Bytes.EMPTY, BYTES, Optional.of(idempotencyKey), Retry.HEDGED);
   }
 
   public ApiRequest with(String name, Bytes value) {
@@ -50,17 +76,21 @@ public record ApiRequest(
   /** Adds a parameter in which nodes decode only braces; the rest must be URL-safe. */
   public ApiRequest withPlain(String name, String value) {
     String more = joined(query, name, value.replace("{", "%7B").replace("}", "%7D"));
-    return new ApiRequest(target, path, more, body, type, idempotencyKey);
+    return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry);
+  }
+
+  private ApiRequest withRetry(Retry policy) {
+    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy);
   }
 
   public ApiRequest withBody(Bytes content) {
-    return new ApiRequest(target, path, query, content, type, idempotencyKey);
+    return new ApiRequest(target, method, path, query, content, type, idempotencyKey, retry);
   }
 
   /** Adds a field to the form-encoded body. The request must have no other kind of body. */
   public ApiRequest withField(String name, Bytes value) {
     Bytes form = Bytes.utf8(joined(body.toUtf8(), name, encoded(value)));
-    return new ApiRequest(target, path, query, form, FORM, idempotencyKey);
+    return new ApiRequest(target, method, path, query, form, FORM, idempotencyKey, retry);
   }
 
   public ApiRequest withField(String name, String value) {
@@ -71,18 +101,9 @@ public record ApiRequest(
     return (pairs.isEmpty() ? "" : pairs + "&") + name + "=" + value;
   }
 
-  /**
-   * Whether it may be sent to another node while an attempt is in flight. Restores, imports and
-   * Redis writes have no idempotency key, so a late duplicate would overwrite newer data.
-   */
-  boolean mayBeAskedTwice() {
-    return mayBeRepeated()
-        && (idempotencyKey.isPresent() || !path.startsWith("/admin/") || body.isEmpty());
-  }
-
-  /** Whether it may be sent again after its response was lost: not if Redis commands write. */
-  boolean mayBeRepeated() {
-    return !path.equals("/redis") || query.contains("readonly=true");
+  /** Whether a body is sent, even an empty one. */
+  boolean hasBody() {
+    return !method.equals("GET");
   }
 
   /** Path and query. */

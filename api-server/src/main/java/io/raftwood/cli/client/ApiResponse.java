@@ -33,6 +33,16 @@ public record ApiResponse(
    */
   public record Copies(OptionalLong version1, OptionalLong version2, OptionalLong offset) {}
 
+  /** Whether the status is 200, without an {@code Error}. */
+  public boolean ok() {
+    return status == 200 && error.isEmpty();
+  }
+
+  /** The body as UTF-8. */
+  public String text() {
+    return body.toUtf8();
+  }
+
   /** The {@code Error} header without the detail after the colon. */
   public String errorToken() {
     int colon = error.indexOf(':');

@@ -8,8 +8,6 @@ import io.raftwood.cli.text.Results;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -26,50 +24,37 @@ public final class CommandSession {
   private final List<String> endpoints;
   private final Identity identity;
   private final ApiClient client;
-  private final Map<String, ApiClient> single = new HashMap<>();
-  private final Function<String, ApiClient> toOne;
   private final Results results;
   private final PrintWriter err;
-  private final Duration limit;
+  private final DataFailover policy;
   private boolean warned;
 
   /** Connects as {@code options} specify; warnings go to {@code err}. */
   public CommandSession(
       RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     boolean terminal = streams.terminal().getAsBoolean();
-    this.limit = Duration.ofSeconds(options.timeoutSeconds());
+    this.policy = new DataFailover(Duration.ofSeconds(options.timeoutSeconds()), refusals);
     this.identity = options.identity();
     this.endpoints = options.endpoints();
-    this.client = new ApiClient(endpoints, limit, identity, refusals);
-    this.toOne = node -> new ApiClient(List.of(node), limit, identity, refusals);
+    this.client = clientOf(endpoints);
     this.results =
         new Results(streams.out(), options.output(terminal), terminal || streams.several());
     this.err = err;
   }
 
   private CommandSession(
-      CommandSession like,
-      List<String> endpoints,
-      Identity identity,
-      Function<String, ApiClient> toOne,
-      ApiClient client) {
-    this.endpoints = endpoints;
+      CommandSession like, List<String> endpoints, Identity identity, ApiRefusals refusals) {
+    this.policy = new DataFailover(like.policy.timeout(), refusals);
     this.identity = identity;
-    this.client = client;
-    this.toOne = toOne;
+    this.endpoints = endpoints;
+    this.client = clientOf(endpoints);
     this.results = like.results;
     this.err = like.err;
-    this.limit = like.limit;
   }
 
   /** A session with another cluster that shares this one's output and timeout. */
   public CommandSession to(List<String> endpoints, Identity identity, ApiRefusals refusals) {
-    return new CommandSession(
-        this,
-        endpoints,
-        identity,
-        node -> new ApiClient(List.of(node), limit, identity, refusals),
-        new ApiClient(endpoints, limit, identity, refusals));
+    return new CommandSession(this, endpoints, identity, refusals);
   }
 
   /** Returns the successful response, and warns once about stale reads. */
@@ -90,21 +75,9 @@ public final class CommandSession {
     return client.sendOnce(request);
   }
 
-  /**
-   * The cluster's status from the node with the most complete view, since one that has lost its
-   * disk or is partitioned would mislead.
-   */
-  public ApiResponse status(ApiRequest request) {
-    ApiResponse first = client.send(request);
-    return view(first) == ClusterView.COMPLETE
-        ? first
-        : client.sendToEach(request).stream()
-            .max(Comparator.comparing(CommandSession::view))
-            .orElse(first);
-  }
-
-  private static ClusterView view(ApiResponse reply) {
-    return ClusterView.of(reply.body().toUtf8());
+  /** The cluster's status from the node with the most complete view. */
+  public ClusterStatus status() {
+    return ClusterStatus.parse(client.statuses().get(0).text());
   }
 
   /** Maps the cluster map's addresses, by node name, to endpoints for {@link #sendTo}. */
@@ -114,7 +87,7 @@ public final class CommandSession {
 
   /** Like {@link #send}, but to one node only. */
   public ApiResponse sendTo(String endpoint, ApiRequest request) {
-    return toNode(endpoint).send(request);
+    return clientOf(List.of(endpoint)).send(request);
   }
 
   /**
@@ -124,13 +97,7 @@ public final class CommandSession {
    */
   public List<ApiResponse> sendToEach(
       Collection<String> nodes, Duration wait, Function<String, ApiRequest> request) {
-    NodeHttpClient http = new NodeHttpClient(identity);
-    return ParallelRequests.ofAll(
-            nodes, wait, node -> () -> http.send(node, request.apply(node), wait))
-        .values()
-        .stream()
-        .flatMap(said -> said.response().stream())
-        .toList();
+    return new NodeClient(identity).sendToEach(nodes, wait, request);
   }
 
   /**
@@ -139,14 +106,14 @@ public final class CommandSession {
    * @throws CommandFailedException if the node does not respond
    */
   public void requireAlive(String endpoint) {
-    Target node = new Target(endpoint, "raftwood admin status", "raftwood admin status");
-    if (toNode(endpoint).sendToEach(ApiRequest.read("/livez", node)).isEmpty()) {
+    if (client.sendToEach(List.of(endpoint), ApiRequest.of("GET", "/livez")).isEmpty()) {
       throw new CommandFailedException(ExitCode.UNAVAILABLE, endpoint + " does not respond");
     }
   }
 
-  private ApiClient toNode(String endpoint) {
-    return single.computeIfAbsent(endpoint, toOne);
+  private ApiClient clientOf(List<String> nodes) {
+    nodes.forEach(NodeUrl::parse);
+    return new ApiClient(nodes, identity, policy);
   }
 
   /** Prints {@code line} to standard error. */

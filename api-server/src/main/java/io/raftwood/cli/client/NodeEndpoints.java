@@ -1,7 +1,5 @@
 package io.raftwood.cli.client;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.server.config.Endpoint;
 import java.time.Duration;
@@ -9,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -81,27 +78,15 @@ public final class NodeEndpoints {
   }
 
   private static Map<String, String> identify(List<String> endpoints, Identity identity) {
-    Map<String, String> headers =
-        identity.authorization().map(header -> Map.of("Authorization", header)).orElse(Map.of());
-    HttpExchange status = new HttpExchange("GET", "/admin/status", headers, Optional.empty());
     Map<String, String> known = new HashMap<>();
-    ParallelRequests.ofAll(
-            endpoints, PATIENCE, url -> () -> status.send(url, identity.encryption(), PATIENCE))
-        .forEach(
-            (url, said) ->
-                said.response()
-                    .filter(response -> response.status() == 200)
-                    .flatMap(response -> speaker(response.body().toUtf8()))
-                    .ifPresent(name -> known.put(name, url)));
+    for (ApiResponse response :
+        new NodeClient(identity).sendToEach(endpoints, PATIENCE, url -> ClusterStatus.REQUEST)) {
+      if (response.ok()) {
+        ClusterStatus.parse(response.text()).nodes().stream()
+            .filter(ClusterStatus.Node::responding)
+            .forEach(node -> known.put(node.name(), response.endpoint()));
+      }
+    }
     return known;
-  }
-
-  /** The node that sent {@code status}: only its own entry has {@code certificateEnds}. */
-  private static Optional<String> speaker(String status) {
-    return Optional.ofNullable(JSON.parseObject(status).getJSONObject("cluster")).stream()
-        .flatMap(cluster -> cluster.getList("nodes", JSONObject.class).stream())
-        .filter(node -> node.containsKey("certificateEnds"))
-        .map(node -> node.getString("name"))
-        .findFirst();
   }
 }

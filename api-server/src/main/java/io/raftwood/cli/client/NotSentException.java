@@ -3,7 +3,7 @@ package io.raftwood.cli.client;
 import java.io.IOException;
 
 /** A connection failure: the request has not reached the node. */
-public final class NotSentException extends IOException {
+final class NotSentException extends IOException {
   private static final long serialVersionUID = 1L;
 
   NotSentException(IOException cause) {

@@ -27,7 +27,7 @@ public final class ResponseStream {
 
   private final List<String> endpoints;
   private final Duration limit;
-  private final NodeHttpClient http;
+  private final NodeClient http;
   private final ApiRefusals refusals;
   private final PrintWriter err;
 
@@ -56,7 +56,7 @@ public final class ResponseStream {
     endpoints.forEach(NodeUrl::parse);
     identity.encryption().prepare(endpoints);
     this.limit = Duration.ofSeconds(options.timeoutSeconds());
-    this.http = new NodeHttpClient(identity);
+    this.http = new NodeClient(identity);
     this.refusals = refusals;
     this.err = err;
   }
@@ -91,7 +91,7 @@ public final class ResponseStream {
     try {
       if (endpoints.size() > 1) {
         // Detects a frozen host, which accepts requests but never responds, without a long wait.
-        http.send(endpoint, ApiRequest.read("/livez", request.target()), ParallelRequests.PATIENCE);
+        http.get(endpoint, "/livez", ParallelRequests.PATIENCE);
       }
       Optional<ApiResponse> refusal =
           http.follow(
@@ -109,14 +109,14 @@ public final class ResponseStream {
       }
       ApiResponse reply = refusal.get();
       String word = reply.errorToken();
-      if (!ApiClient.PASSING.contains(word) && !word.equals(FULL)) {
+      if (!DataFailover.PASSING.contains(word) && !word.equals(FULL)) {
         throw AuthFailures.refusal(request, reply, http.named())
             .orElseGet(() -> refusals.of(request, reply));
       }
       return reply.error();
     } catch (IOException e) {
       reachable |= !(e instanceof NotSentException);
-      return HttpExchange.reason(e);
+      return NodeClient.reason(e);
     }
   }
 

@@ -11,6 +11,10 @@ import io.raftwood.cli.text.PrintableBytes;
  * @param listing the command that shows what else there is
  */
 public record Target(String text, String reading, String listing) {
+  /** The cluster as a whole. */
+  public static final Target CLUSTER =
+      new Target("the cluster", "raftwood admin status", "raftwood admin status");
+
   /** The length at which messages truncate names. */
   private static final int NAME_MAX = 200;
 

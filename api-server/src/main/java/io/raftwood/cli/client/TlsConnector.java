@@ -3,7 +3,7 @@ package io.raftwood.cli.client;
 import java.net.HttpURLConnection;
 import javax.net.ssl.HttpsURLConnection;
 
-/** TLS setup, separate from {@link HttpExchange} so that plain HTTP loads no TLS classes. */
+/** TLS setup, separate from {@link NodeClient} so that plain HTTP loads no TLS classes. */
 final class TlsConnector {
   private TlsConnector() {}
 

@@ -1,11 +1,13 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.cli.admin.StatusReport;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.node.CliContext;
-import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.Pause;
 import io.raftwood.cli.node.TextTable;
 import java.io.IOException;
@@ -395,7 +397,7 @@ public final class DevCommand implements Runnable {
     }
     try {
       String endpoint = node.node().http().toString();
-      int status = client.ask("GET", endpoint, "/readyz", STATUS_TIMEOUT).status();
+      int status = client.get(endpoint, "/readyz", STATUS_TIMEOUT).status();
       return status == 200 ? "ready" : "not ready";
     } catch (IOException e) {
       return "no response";
@@ -405,9 +407,9 @@ public final class DevCommand implements Runnable {
   private String role(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Response response = client.ask("GET", endpoint, "/admin/status", STATUS_TIMEOUT);
+      ApiResponse response = client.send(endpoint, ClusterStatus.REQUEST, STATUS_TIMEOUT);
       return response.status() == 200
-          ? StatusReport.parse(response.body()).roleOf(node.name())
+          ? StatusReport.parse(response.text()).roleOf(node.name())
           : "-";
     } catch (IOException | CommandFailedException e) {
       return "-";

@@ -1,9 +1,10 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.bench.process.ProcessUsage;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -103,12 +104,12 @@ final class ReadyWait {
   private Optional<String> reasonsOf(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Response response = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
+      ApiResponse response = client.get(endpoint, "/readyz", ASK_TIMEOUT);
       if (response.status() != 200) {
-        return Optional.of(response.body().strip().replace("\n", "; "));
+        return Optional.of(response.text().strip().replace("\n", "; "));
       }
       // In a new cluster nodes are ready while they warm up, so check the warm-up too.
-      String checks = client.ask("GET", endpoint, "/readyz?verbose", ASK_TIMEOUT).body();
+      String checks = client.get(endpoint, "/readyz?verbose", ASK_TIMEOUT).text();
       return checks.lines().filter(line -> line.startsWith("[+]warm-up")).findFirst();
     } catch (IOException e) {
       return Optional.of("nothing (no response on its HTTP port)");

@@ -2,8 +2,9 @@ package io.raftwood.cli.dev;
 
 import io.raftwood.bench.load.LoadCommand;
 import io.raftwood.bench.servers.FreePorts;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.server.warmup.RedisClients;
 import java.io.IOException;
@@ -31,18 +32,18 @@ final class TrainingRun implements AutoCloseable {
   private static final Duration RESPONSE = Duration.ofSeconds(20);
 
   /** Typical requests. */
-  private static final List<NodeClient.Request> REQUESTS =
+  private static final List<ApiRequest> REQUESTS =
       List.of(
-          NodeClient.Request.of("PUT", "/put?key=k&val=v"),
-          NodeClient.Request.of("GET", "/get?key=k"),
-          NodeClient.Request.of("GET", "/get2?key=k"),
-          NodeClient.Request.of("PUT", "/hset?tb=t&key=k&val=1"),
-          NodeClient.Request.of("GET", "/zadd?tb=z&key=k&score=1"),
-          NodeClient.Request.of("GET", "/keys?offset=0&size=10&file=0"),
-          NodeClient.Request.of("POST", "/dt/create?tree_id=t"),
-          NodeClient.Request.of("GET", "/cache/get?key=k"),
-          NodeClient.Request.of("GET", "/metrics"),
-          NodeClient.Request.of("GET", "/admin/status"));
+          ApiRequest.of("PUT", "/put?key=k&val=v"),
+          ApiRequest.of("GET", "/get?key=k"),
+          ApiRequest.of("GET", "/get2?key=k"),
+          ApiRequest.of("PUT", "/hset?tb=t&key=k&val=1"),
+          ApiRequest.of("GET", "/zadd?tb=z&key=k&score=1"),
+          ApiRequest.of("GET", "/keys?offset=0&size=10&file=0"),
+          ApiRequest.of("POST", "/dt/create?tree_id=t"),
+          ApiRequest.of("GET", "/cache/get?key=k"),
+          ApiRequest.of("GET", "/metrics"),
+          ApiRequest.of("GET", "/admin/status"));
 
   private final DevCluster cluster;
   private final Map<String, Integer> redisPorts = new TreeMap<>();
@@ -83,8 +84,8 @@ final class TrainingRun implements AutoCloseable {
         wait.start(node, new DevProcesses(other));
       }
       wait.await(LIMIT);
-      for (NodeClient.Request request : REQUESTS) {
-        client.ask(request, first.node().http().toString(), RESPONSE);
+      for (ApiRequest request : REQUESTS) {
+        client.send(first.node().http().toString(), request, RESPONSE);
       }
       loadRedis(err, 0, 2);
       if (NodeLaunch.keepsProfiles()) {

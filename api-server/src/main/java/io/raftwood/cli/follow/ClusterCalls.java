@@ -3,9 +3,10 @@ package io.raftwood.cli.follow;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.SlotRule;
@@ -45,7 +46,8 @@ public record ClusterCalls(CommandSession session) {
       if (body.length() > REQUEST_BYTES_MAX) {
         throw new CommandFailedException(ExitCode.FAILED, "it is larger than 32 MiB");
       }
-      ApiRequest request = ApiRequest.read("/redis", ClusterSummary.CLUSTER).with("db", database);
+      ApiRequest request =
+          ApiRequest.post("/redis", Target.CLUSTER, Retry.AT_MOST_ONCE).with("db", database);
       byte[] response = session.send(request.withBody(body)).body().unsafeArray();
       List<RedisReply> replies =
           RespCodec.decode(new ByteArrayInputStream(response), commands.size());
@@ -102,7 +104,6 @@ public record ClusterCalls(CommandSession session) {
   }
 
   private JSONObject get(String path) {
-    return JSON.parseObject(
-        session.send(ApiRequest.read(path, ClusterSummary.CLUSTER)).body().toUtf8());
+    return JSON.parseObject(session.send(ApiRequest.read(path, Target.CLUSTER)).body().toUtf8());
   }
 }

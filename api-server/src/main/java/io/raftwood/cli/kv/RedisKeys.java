@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.redis.RedisReply;
@@ -146,7 +147,7 @@ record RedisKeys(Function<ApiRequest, ApiResponse> sender, int database) {
 
   private List<RedisReply> run(List<List<Bytes>> commands, boolean readOnly) {
     ApiRequest request =
-        ApiRequest.read("/redis", KvTarget.CLUSTER)
+        ApiRequest.post("/redis", KvTarget.CLUSTER, readOnly ? Retry.HEDGED : Retry.AT_MOST_ONCE)
             .with("db", database)
             .with("readonly", "" + readOnly);
     try {

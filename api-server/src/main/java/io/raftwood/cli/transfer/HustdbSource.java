@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -100,16 +99,7 @@ final class HustdbSource {
   }
 
   private String text(String uri) {
-    int question = uri.indexOf('?');
-    ApiRequest request =
-        new ApiRequest(
-            SOURCE,
-            question < 0 ? uri : uri.substring(0, question),
-            question < 0 ? "" : uri.substring(question + 1),
-            Bytes.EMPTY,
-            "text/plain",
-            Optional.empty());
-    return session.send(request).body().toUtf8();
+    return session.send(ApiRequest.read(uri, SOURCE)).text();
   }
 
   /** The keys among elements of {@code /keys}, which lists records of all kinds. */

@@ -1,9 +1,9 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ImportProbe {
   /** The first response that does not confirm its witness; empty if all exist. */
   static Optional<String> denied(CommandSession session, List<String> witnesses) {
     ApiRequest request =
-        ApiRequest.read("/batch", ClusterSummary.CLUSTER)
+        ApiRequest.read("/batch", Target.CLUSTER)
             .withBody(Bytes.utf8(String.join("\n", witnesses)));
     return session
         .send(request)

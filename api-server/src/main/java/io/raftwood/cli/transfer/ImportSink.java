@@ -4,9 +4,10 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
@@ -70,7 +71,7 @@ final class ImportSink implements ItemSink {
   void tree(Bytes name) {
     flush();
     session.send(
-        ApiRequest.write("/dt/create", ClusterSummary.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write("/dt/create", Target.CLUSTER, WriteOptions.randomKey())
             .withField("tree_id", name));
   }
 
@@ -99,7 +100,7 @@ final class ImportSink implements ItemSink {
       return;
     }
     ApiRequest request =
-        ApiRequest.read("/admin/import", ClusterSummary.CLUSTER)
+        ApiRequest.post("/admin/import", Target.CLUSTER, Retry.SEQUENTIAL)
             .with("family", 1)
             .with("rule", rule)
             .withBody(ArchivePage.encodeItems(items));
@@ -117,7 +118,7 @@ final class ImportSink implements ItemSink {
       return;
     }
     ApiRequest request =
-        ApiRequest.write("/dt/load", ClusterSummary.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
             .with("tree_id", tree)
             .withBody(Bytes.wrap(entries.toByteArray()));
     JSONObject counts =

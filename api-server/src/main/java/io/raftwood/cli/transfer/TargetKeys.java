@@ -1,11 +1,11 @@
 package io.raftwood.cli.transfer;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -38,9 +38,7 @@ final class TargetKeys {
 
   private int level() {
     if (knownLevel == 0) {
-      ApiRequest request = ApiRequest.read("/admin/status", ClusterSummary.CLUSTER);
-      knownLevel =
-          JSON.parseObject(session.status(request).body().toUtf8()).getIntValue("featureLevel", 1);
+      knownLevel = session.status().featureLevel();
     }
     return knownLevel;
   }
@@ -61,7 +59,8 @@ final class TargetKeys {
   List<Bytes> present(int database, List<Bytes> names) {
     List<Bytes> found = new ArrayList<>();
     ApiRequest request =
-        ApiRequest.read("/admin/import/present", ClusterSummary.CLUSTER).with("db", database);
+        ApiRequest.post("/admin/import/present", Target.CLUSTER, Retry.SEQUENTIAL)
+            .with("db", database);
     inParts(
         names,
         body -> found.addAll(ArchivePage.decodeItems(session.send(request.withBody(body)).body())));
@@ -74,8 +73,7 @@ final class TargetKeys {
         names,
         body ->
             session.send(
-                ApiRequest.write(
-                        "/admin/import/remove", ClusterSummary.CLUSTER, WriteOptions.randomKey())
+                ApiRequest.write("/admin/import/remove", Target.CLUSTER, WriteOptions.randomKey())
                     .with("db", database)
                     .withBody(body)));
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.client.ClusterStatus;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -69,13 +70,13 @@ class AdminCommandTest {
 
   @Test
   void flatStatusIsUnderstoodToo() {
-    StatusReport report =
-        StatusReport.parse("{\"clusterId\":\"x\",\"epoch\":2,\"nodes\":[{\"name\":\"a\"}]}");
+    ClusterStatus report =
+        ClusterStatus.parse("{\"clusterId\":\"x\",\"epoch\":2,\"nodes\":[{\"name\":\"a\"}]}");
 
-    assertThat(report.clusterId()).isEqualTo("x");
+    assertThat(report.id()).isEqualTo("x");
     assertThat(report.nodes()).hasSize(1);
     assertThat(report.replicas()).isEmpty();
-    assertThat(StatusReport.parse("{}").clusterId()).isEmpty();
+    assertThat(ClusterStatus.parse("{}").id()).isEmpty();
   }
 
   @Test

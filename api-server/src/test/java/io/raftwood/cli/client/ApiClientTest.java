@@ -39,8 +39,10 @@ class ApiClientTest {
     try (ServerSocket silent = new ServerSocket(0, 50, here)) {
       String good = "127.0.0.1:" + node.getAddress().getPort();
       List<String> endpoints = List.of("127.0.0.1:" + silent.getLocalPort(), good);
-      ApiClient client = new ApiClient(endpoints, Duration.ofSeconds(6), NOBODY, NONE);
-      ApiRequest order = ApiRequest.read("/admin/import", TARGET).withBody(Bytes.utf8("items"));
+      ApiClient client =
+          new ApiClient(endpoints, NOBODY, new DataFailover(Duration.ofSeconds(6), NONE));
+      ApiRequest order =
+          ApiRequest.post("/admin/import", TARGET, Retry.SEQUENTIAL).withBody(Bytes.utf8("items"));
       assertThat(client.send(order).endpoint()).isEqualTo(good);
     } finally {
       node.stop(0);

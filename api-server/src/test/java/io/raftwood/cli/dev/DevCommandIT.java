@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.DevTestMain;
-import io.raftwood.cli.node.NodeClient;
+import io.raftwood.cli.client.NodeClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

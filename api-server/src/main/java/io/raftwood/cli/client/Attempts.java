@@ -1,0 +1,183 @@
+package io.raftwood.cli.client;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The attempts of one request. Not thread-safe. */
+public final class Attempts {
+  static final String UNKNOWN = "outcome-unknown";
+
+  /** A node responds within ten seconds, by default, if it can. */
+  private static final Duration ATTEMPT = Duration.ofSeconds(12);
+
+  /** With less time left, an attempt would only make the outcome of a write unknown. */
+  private static final Duration ATTEMPT_MIN = Duration.ofMillis(500);
+
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  private final ParallelRequests<ApiResponse> questions = new ParallelRequests<>();
+  private final Map<String, String> reasons = new LinkedHashMap<>();
+  private final long start = System.nanoTime();
+  private final NodeClient http;
+  private final FailoverPolicy policy;
+  private final ApiRequest request;
+  private Optional<String> inDoubt = Optional.empty();
+  private ApiResponse reply;
+  private boolean reachable;
+  private boolean mayBeDone;
+
+  Attempts(NodeClient http, FailoverPolicy policy, ApiRequest request) {
+    this.http = http;
+    this.policy = policy;
+    this.request = request;
+  }
+
+  /** Returns the first definite response, and moves unresponsive {@code endpoints} to the end. */
+  ApiResponse onAny(List<String> endpoints) {
+    while (!settledInRound(endpoints) && !settledInPause()) {
+      if (!worthAnotherRound()) {
+        throw policy.failure(request, this);
+      }
+    }
+    endpoints.sort(Comparator.comparing(questions::awaits));
+    return reply;
+  }
+
+  /** Returns the definite response to a single attempt. */
+  ApiResponse onceOn(String endpoint) {
+    ask(endpoint);
+    if (!settledWithin(attemptTimeout())) {
+      throw policy.failure(request, this);
+    }
+    return reply;
+  }
+
+  /** A line for each node that was tried; each begins with a line break. */
+  public String reasons() {
+    return reasons.entrySet().stream()
+        .map(entry -> "\n  " + entry.getKey() + ": " + entry.getValue())
+        .collect(Collectors.joining());
+  }
+
+  /** Whether any node has responded. */
+  public boolean responded() {
+    return reply != null;
+  }
+
+  /** The last node that got the request and did not tell its outcome. */
+  public Optional<String> inDoubt() {
+    return inDoubt;
+  }
+
+  /** Whether a node accepted a connection in the last round, or still may. */
+  boolean reachable() {
+    return reachable || questions.awaitsSomebody();
+  }
+
+  boolean mayBeDone() {
+    return mayBeDone || request.idempotencyKey().isPresent() && questions.awaitsSomebody();
+  }
+
+  /** Tries each endpoint that has no attempt in flight, until a response is definite. */
+  private boolean settledInRound(List<String> endpoints) {
+    reachable = false;
+    for (String endpoint : endpoints) {
+      boolean due = policy.repeatsRounds() ? hasTime() : !reasons.containsKey(endpoint);
+      if (due && !questions.awaits(endpoint) && maySend()) {
+        ask(endpoint);
+        if (settledWithin(patience(endpoints.size()))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean settledInPause() {
+    return worthAnotherRound() && settledWithin(least(PAUSE, left()));
+  }
+
+  /** False if every connection was refused: an immediate retry would be refused too. */
+  private boolean worthAnotherRound() {
+    if (!policy.repeatsRounds()) {
+      return questions.awaitsSomebody();
+    }
+    return questions.awaitsSomebody()
+        ? !left().isZero()
+        : (reachable || mayBeDone) && hasTime() && maySend();
+  }
+
+  private boolean maySend() {
+    return request.retry() != Retry.AT_MOST_ONCE
+        || inDoubt.isEmpty() && !questions.awaitsSomebody();
+  }
+
+  private void ask(String endpoint) {
+    Duration timeout = attemptTimeout();
+    reasons.put(endpoint, "no response");
+    questions.ask(endpoint, timeout, () -> http.send(endpoint, request, timeout));
+  }
+
+  /** The delay before the next node is tried; for hedged requests, all fit in half the time. */
+  private Duration patience(int nodes) {
+    return request.retry() == Retry.HEDGED
+        ? least(ParallelRequests.PATIENCE, left().dividedBy(2L * nodes))
+        : attemptTimeout();
+  }
+
+  private Duration attemptTimeout() {
+    return policy.repeatsRounds() ? least(ATTEMPT, left()) : policy.timeout();
+  }
+
+  private boolean hasTime() {
+    return left().compareTo(ATTEMPT_MIN) >= 0;
+  }
+
+  private Duration left() {
+    long spent = policy.repeatsRounds() ? System.nanoTime() - start : 0;
+    return Duration.ofNanos(Math.max(0, policy.timeout().toNanos() - spent));
+  }
+
+  /** Whether the next response arrives in time and is definite. */
+  private boolean settledWithin(Duration wait) {
+    Optional<ParallelRequests.Result<ApiResponse>> next = questions.next(wait);
+    return next.isPresent() && settledBy(next.get());
+  }
+
+  private boolean settledBy(ParallelRequests.Result<ApiResponse> next) {
+    next.failure().ifPresent(failure -> failed(next.endpoint(), failure));
+    if (next.response().isEmpty()) {
+      return false;
+    }
+    reply = next.response().get();
+    reachable = true;
+    if (reply.error().equals(UNKNOWN)) {
+      inDoubt = Optional.of(reply.endpoint());
+      mayBeDone = true;
+    }
+    if (policy.isDefinite(reply, mayBeDone())) {
+      return true;
+    }
+    reasons.put(reply.endpoint(), policy.reason(reply));
+    return false;
+  }
+
+  private void failed(String endpoint, IOException failure) {
+    reasons.put(endpoint, policy.reason(endpoint, failure));
+    if (!(failure instanceof NotSentException)) {
+      reachable = true;
+      inDoubt = Optional.of(endpoint);
+      mayBeDone |= request.idempotencyKey().isPresent();
+    }
+  }
+
+  static Duration least(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+}

@@ -1,0 +1,56 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.cli.command.CommandFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * The policy of commands on data, which wait out an election. A write is retried with the same
+ * idempotency key, so it is applied once. The first attempt to arrive decides the outcome, even a
+ * rejection, so all definite responses agree.
+ */
+record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverPolicy {
+  /** Transient errors, which a retry on this or another node may not get. */
+  static final Set<String> PASSING =
+      Set.of("no-quorum", "overloaded", "not-ready", Attempts.UNKNOWN);
+
+  /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
+  private static final String DISK_FULL = "disk-full";
+
+  @Override
+  public boolean repeatsRounds() {
+    return true;
+  }
+
+  @Override
+  public boolean isDefinite(ApiResponse reply, boolean mayBeDone) {
+    return !PASSING.contains(reply.error()) && !(mayBeDone && reply.error().equals(DISK_FULL));
+  }
+
+  @Override
+  public void requireSuccess(ApiRequest request, ApiResponse reply, boolean named) {
+    if (!reply.ok() && !reply.diverged()) {
+      throw reply.error().equals(DISK_FULL)
+          ? UnavailableMessage.diskFull(request, reply)
+          : AuthFailures.refusal(request, reply, named).orElse(refusals.of(request, reply));
+    }
+  }
+
+  @Override
+  public String reason(ApiResponse reply) {
+    return reply.error();
+  }
+
+  @Override
+  public String reason(String endpoint, IOException failure) {
+    return NodeClient.reason(failure);
+  }
+
+  @Override
+  public CommandFailedException failure(ApiRequest request, Attempts attempts) {
+    return attempts.mayBeDone()
+        ? UnavailableMessage.unknown(request, attempts.reasons())
+        : UnavailableMessage.unavailable(request, attempts.reasons(), attempts.reachable());
+  }
+}
