@@ -78,7 +78,7 @@ final class TargetKeys {
                     .withBody(body)));
   }
 
-  private static void inParts(List<Bytes> names, Consumer<Bytes> send) {
+  static void inParts(List<Bytes> names, Consumer<Bytes> send) {
     if (!names.isEmpty() && !atOnce(names, send)) {
       inParts(names.subList(0, names.size() / 2), send);
       inParts(names.subList(names.size() / 2, names.size()), send);
@@ -86,14 +86,17 @@ final class TargetKeys {
   }
 
   private static boolean atOnce(List<Bytes> names, Consumer<Bytes> send) {
-    if (names.size() > CALL_NAMES || names.stream().mapToLong(Bytes::length).sum() > CALL_BYTES) {
+    // A single name cannot be divided: the node decides whether it is too long.
+    boolean divisible = names.size() > 1;
+    long bytes = names.stream().mapToLong(Bytes::length).sum();
+    if (divisible && (names.size() > CALL_NAMES || bytes > CALL_BYTES)) {
       return false;
     }
     try {
       send.accept(ArchivePage.encodeItems(names));
       return true;
     } catch (CommandFailedException e) {
-      if (names.size() > 1 && e.token().equals("page-too-large")) {
+      if (divisible && e.token().equals("page-too-large")) {
         return false;
       }
       throw e;
