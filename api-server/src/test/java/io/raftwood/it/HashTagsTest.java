@@ -66,6 +66,25 @@ class HashTagsTest {
   }
 
   @Test
+  void turningTagsOffWarnsOfTheRequestsThatNeedThem() throws IOException {
+    redis.ask("DEL", "{zz}1");
+    assertThat(run("admin databases pin 7").exitCode()).isZero();
+    guard(" clear");
+    redis.ask("SINTER", "{zz}1", "{zz}2");
+    redis.ask("SUNION", "m", "p");
+    try (RespClient pinned = inDatabase(7)) {
+      pinned.ask("SDIFF", "{zz}1", "{zz}2");
+    }
+    CliRun off = run("admin hash-tags off");
+    guard(" clear");
+    run("admin databases unpin 7");
+
+    assertThat(off.exitCode()).isZero();
+    assertThat(off.out()).isEqualTo("hash tags are off\n");
+    assertThat(off.err()).contains("warning: ", "sinter (1)").doesNotContain("sunion", "sdiff");
+  }
+
+  @Test
   void noWriteIsLostWhileTheRuleChanges() throws IOException {
     redis.ask("DEL", "{zz}1");
     CompletableFuture<Void> changes =

@@ -3,6 +3,7 @@ package io.raftwood.cli.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -74,7 +75,7 @@ final class AdminCacheCommand implements Callable<Integer> {
     }
     NodeFanOut nodes = new NodeFanOut(asked);
     nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
-    if (nodes.metUnknownPath()) {
+    if (nodes.metUnknownPath() || !nodes.areAll() && hasOlderNode(calls)) {
       // The older node would keep its vote, and the others would give up theirs for nothing.
       throw new CommandFailedException(
           ExitCode.FAILED,
@@ -97,6 +98,12 @@ final class AdminCacheCommand implements Callable<Integer> {
       status = status(calls);
     }
     return show(status, asked);
+  }
+
+  /** Whether a node from before 1.1 is up, perhaps out of this command's reach. */
+  private static boolean hasOlderNode(ApiClient calls) {
+    return ClusterStatus.parse(calls.statuses().get(0).text()).nodes().stream()
+        .anyMatch(node -> node.state().equals("up") && node.version().matches("(0|1[.]0)[.].*"));
   }
 
   private static JSONObject status(ApiClient calls) {

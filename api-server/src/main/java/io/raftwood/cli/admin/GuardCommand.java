@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin guard", "  raftwood admin guard clear --database 3"})
 final class GuardCommand implements Callable<Integer> {
-  private static final String PATH = "/admin/guard";
+  static final String PATH = "/admin/guard";
 
   @Spec private CommandSpec spec;
 

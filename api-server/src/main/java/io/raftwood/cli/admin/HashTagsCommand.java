@@ -1,9 +1,12 @@
 package io.raftwood.cli.admin;
 
+import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +42,7 @@ final class HashTagsCommand implements Callable<Integer> {
       description = {"Turns hash tags on.", CONDITION},
       footer = {"", RuleClient.EXIT_CODES})
   int on(@Mixin AdminOptions asked) {
-    return turn("on", asked);
+    return turn("on", asked.client(), asked);
   }
 
   @Command(
@@ -48,11 +51,26 @@ final class HashTagsCommand implements Callable<Integer> {
       description = {"Turns hash tags off.", CONDITION},
       footer = {"", RuleClient.EXIT_CODES})
   int off(@Mixin AdminOptions asked) {
-    return turn("off", asked);
+    ApiClient calls = asked.client();
+    int exitCode = turn("off", calls, asked);
+    PrintWriter err = spec.commandLine().getErr();
+    guardWarning(calls).ifPresent(warning -> err.println("raftwood: warning: " + warning));
+    err.flush();
+    return exitCode;
   }
 
-  private int turn(String wanted, AdminOptions asked) {
-    JSONObject status = new RuleClient(asked.client(), PATH).change(wanted);
+  private static Optional<String> guardWarning(ApiClient calls) {
+    try {
+      JSONObject guard = JSON.parseObject(calls.get(GuardCommand.PATH));
+      return Optional.ofNullable(guard.getString("hashTagsWarning"));
+    } catch (CommandFailedException e) {
+      // There is no guard to ask below feature level 7, and the change is made in any case.
+      return Optional.empty();
+    }
+  }
+
+  private int turn(String wanted, ApiClient calls, AdminOptions asked) {
+    JSONObject status = new RuleClient(calls, PATH).change(wanted);
     if (!state(status).equals(wanted)) {
       throw new CommandFailedException(
           ExitCode.CONFLICT,

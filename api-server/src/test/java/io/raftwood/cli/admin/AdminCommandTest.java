@@ -168,6 +168,38 @@ class AdminCommandTest {
     assertThat(queries.get(0)).matches("job=[-0-9a-f]+&timeout=70");
   }
 
+  @Test
+  void tagsAreTurnedOffThoughTheNodeHasNoGuard() {
+    respond("/admin/hash-tags/off", "POST", 200, "{}");
+
+    CliRun run = CliRun.of("admin", "hash-tags", "off", "-e", endpoint);
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.err()).isEmpty();
+  }
+
+  @Test
+  void anOlderNodeOutOfReachPreventsACacheResetOnlyWhileItIsUp() throws IOException {
+    assertThat(resetBeside("1.0.0", "up")).contains("a node runs an older version");
+    assertThat(resetBeside("1.0.0", "down")).contains("not confirmed");
+    assertThat(resetBeside("1.1.0", "up")).contains("not confirmed");
+  }
+
+  private String resetBeside(String version, String state) throws IOException {
+    String nodes =
+        """
+        [{"name": "n1", "http": "%s"},
+         {"name": "n2", "http": "127.0.0.1:%d", "version": "%s", "state": "%s"}]
+        """
+            .formatted(endpoint, unusedPort(), version, state);
+    respond("/admin/cache", "GET", 200, "{\"epoch\":1}");
+    respond("/admin/nodes", "GET", 200, nodes);
+    respond("/admin/status", "GET", 200, "{\"cluster\":{\"nodes\":" + nodes + "}}");
+    CliRun run = CliRun.of("admin", "cache", "reset", "-e", endpoint);
+    List.of("/admin/cache", "/admin/nodes", "/admin/status").forEach(server::removeContext);
+    return run.err();
+  }
+
   private CliRun check(String body) {
     respond("/admin/check", "POST", 200, body);
     CliRun run = CliRun.of("admin", "check", "-e", endpoint);

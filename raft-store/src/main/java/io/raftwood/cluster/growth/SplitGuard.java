@@ -78,6 +78,25 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
     return select(rule, seen -> seen.across(CutCounts.ANY_CUT));
   }
 
+  /** The requests that cross one of {@code cuts} only without hash tags, pins aside. */
+  List<SeenRequest> keptTogetherByTags(List<Integer> cuts) {
+    return select(
+        SlotRule.WHOLE_NAME,
+        seen ->
+            cuts.stream()
+                .mapToLong(cut -> seen.across(cut) - acrossWithTags(seen.kind(), cut))
+                .max()
+                .orElse(0));
+  }
+
+  private long acrossWithTags(CutCounts.Kind kind, int cut) {
+    var tagged = new CutCounts.Kind(kind.command(), kind.databases(), SlotRule.HASH_TAGS);
+    return counts.stream()
+        .filter(seen -> seen.kind().equals(tagged))
+        .mapToLong(seen -> seen.across(cut))
+        .sum();
+  }
+
   private List<SeenRequest> select(SlotRule rule, ToLongFunction<CutCounts> count) {
     return counts.stream()
         .filter(seen -> seen.kind().isUnder(rule))

@@ -218,6 +218,23 @@ public record Survey(
     return guard.failure();
   }
 
+  /** Names the requests that fail without hash tags, now or after a split. */
+  public Optional<String> hashTagsWarning() {
+    // The first group's slot 0 stands for any cut.
+    List<Integer> cuts = map.dataGroups().stream().map(GroupRecord::firstSlot).toList();
+    List<SeenRequest> needing =
+        guard.keptTogetherByTags(cuts).stream()
+            .filter(seen -> !pinnedIn(SlotRange.ALL).containsAll(seen.databases()))
+            .toList();
+    return needing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the split guard has seen requests whose keys only hash tags keep in one group: "
+                + SeenRequest.describe(needing)
+                + ". Without tags they can fail"
+                + (cuts.size() == 1 ? " after a split" : ""));
+  }
+
   /** The slots of the groups that can have keys of {@code database}. */
   private SlotRange home(SlotRule rule, int database) {
     return rule.pinOf(database).stream().mapToObj(this::groupAt).findAny().orElse(SlotRange.ALL);

@@ -53,6 +53,7 @@ public record GuardHandler(ClusterAdmin admin) {
     fields.put("complete", guard.failure().isEmpty());
     fields.put("requests", requests.stream().map(GuardHandler::json).toList());
     guard.warning().ifPresent(warning -> fields.put("warning", warning));
+    survey.hashTagsWarning().ifPresent(warning -> fields.put("hashTagsWarning", warning));
     return AdminHandler.json(fields);
   }
 
