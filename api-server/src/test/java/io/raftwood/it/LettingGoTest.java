@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,22 +87,36 @@ class LettingGoTest {
                 && master(last) == master(first));
   }
 
+  /**
+   * The master serves only for a moment after the switch. So the requests that must fall into it
+   * are sent at once, none waits for another's commit, and none is the first of its kind in this
+   * JVM.
+   */
   private void stopMaster(int master, int other) throws Exception {
     try (RespClient listener = new RespClient(sentinels.get(other));
         RespClient client = new RespClient(redis.get(master))) {
       listener.ask("SUBSCRIBE", "+switch-master");
-      FutureTask<Integer> stop = new FutureTask<>(() -> cluster.stop(master));
-      new Thread(stop).start();
+      PlainHttp http = new PlainHttp(cluster);
+      assertThat(client.ask("INCR", "n")).isEqualTo(":1\r\n");
+      assertThat(http.status(master, "POST", "/redis", "", "GET n")).isEqualTo(200);
+      FutureTask<Integer> stop = begin(() -> cluster.stop(master));
       assertThat(listener.reply())
           .contains("mymaster outside.test " + (1000 + master) + " outside.test");
-      assertThat(new PlainHttp(cluster).status(master, "GET", "/readyz", "", "")).isEqualTo(503);
-      assertThat(client.ask("INCR", "n")).isEqualTo(":1\r\n");
-      assertThat(new PlainHttp(cluster).status(master, "POST", "/redis", "", "GET n"))
-          .isEqualTo(200);
+      client.send("INCR n\r\n");
+      FutureTask<Integer> ready = begin(() -> http.status(master, "GET", "/readyz", "", ""));
+      assertThat(http.status(master, "POST", "/redis", "", "GET n")).isEqualTo(200);
+      assertThat(ready.get()).isEqualTo(503);
+      assertThat(client.reply()).isEqualTo(":2\r\n");
       assertThat(client.rest()).isEmpty();
       assertThat(stop.get()).isZero();
       assertThat(master(other)).isNotEqualTo(master);
     }
+  }
+
+  private static FutureTask<Integer> begin(Callable<Integer> call) {
+    FutureTask<Integer> task = new FutureTask<>(call);
+    new Thread(task).start();
+    return task;
   }
 
   private int master(int node) throws IOException {

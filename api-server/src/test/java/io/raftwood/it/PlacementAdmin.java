@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** An operator who changes nodes and placement of a cluster, by any node that answers. */
 final class PlacementAdmin {
@@ -17,6 +19,9 @@ final class PlacementAdmin {
   private final Cluster cluster;
   private final PlainHttp http;
 
+  /** Of the last change. A node that has just restarted may still show an older cluster map. */
+  private long epoch;
+
   PlacementAdmin(Cluster cluster) {
     this.cluster = cluster;
     this.http = new PlainHttp(cluster);
@@ -24,7 +29,7 @@ final class PlacementAdmin {
 
   /**
    * Asks for a change until a node takes it, and waits until all nodes know it. A refusal fails,
-   * unless a node seems to be down.
+   * unless a node seems to be down, or an attempt of unknown outcome may have made the change.
    */
   void change(String path) {
     change(path, "");
@@ -33,28 +38,44 @@ final class PlacementAdmin {
   /** Sends the request with a body. */
   void change(String path, String body) {
     StringBuilder said = new StringBuilder();
-    AtomicReference<HttpReply> accepted = new AtomicReference<>();
+    AtomicBoolean inDoubt = new AtomicBoolean();
     Await.until(
         path,
         LIMIT,
         () -> {
-          HttpReply response = ask("POST", "/admin/" + path, body);
-          said.append(response.status()).append(' ').append(error(response)).append("; ");
-          // On a busy machine a node may not have been heard of for a moment.
-          if (error(response).startsWith("change-refused")
-              && !error(response).contains("is not up")) {
-            throw new AssertionError(path + ": " + error(response));
+          int node = listening();
+          if (!inDoubt.get()) {
+            epoch = cluster.status(node).epoch();
           }
-          accepted.set(response);
-          return response.status() == 200;
+          // Stays set if the connection breaks.
+          boolean mayBeMade = inDoubt.getAndSet(true);
+          HttpReply response = http.ask(node, "POST", "/admin/" + path, "", body);
+          String error = error(response);
+          inDoubt.set(mayBeMade || error.startsWith("outcome-unknown"));
+          said.append(response.status()).append(' ').append(error).append("; ");
+          if (response.status() == 200) {
+            epoch = JSON.parseObject(response.text()).getLong("epoch");
+            return true;
+          }
+          // On a busy machine a node may not have been heard of for a moment.
+          if (!error.startsWith("change-refused") || error.contains("is not up")) {
+            return false;
+          }
+          // A node catches up before it refuses, so its map has the change if that was made.
+          long known = cluster.status(node).epoch();
+          if (!mayBeMade || known <= epoch) {
+            throw new AssertionError(path + ": " + said);
+          }
+          epoch = known;
+          return true;
         },
         said::toString);
-    new Settling(cluster).awaitEpoch(JSON.parseObject(accepted.get().text()).getLong("epoch"));
+    new Settling(cluster).awaitEpoch(epoch);
   }
 
   /** How a change is answered by the first node that answers: status and error. */
   String response(String path, String body) throws IOException {
-    HttpReply response = ask("POST", "/admin/" + path, body);
+    HttpReply response = http.ask(listening(), "POST", "/admin/" + path, "", body);
     return response.status() + " " + error(response);
   }
 
@@ -64,22 +85,24 @@ final class PlacementAdmin {
 
   /** Waits until every group is as wanted. */
   void awaitSettled(String what) {
-    Await.until(
-        "settled: " + what,
-        LIMIT,
-        () -> groups().values().stream().allMatch(group -> group.getBooleanValue("settled")),
-        () -> shown() + cluster.logs());
+    awaitAllGroups("settled: " + what, group -> group.getBooleanValue("settled"));
   }
 
   /** Waits until the first voter of every group leads it. */
   void awaitPreferredLeaders() {
-    Await.until(
-        "preferred leaders",
-        LIMIT,
-        () ->
-            groups().values().stream()
-                .allMatch(group -> voters(group).get(0).equals(group.getString("leader"))),
-        () -> shown() + cluster.logs());
+    awaitAllGroups(
+        "preferred leaders", group -> voters(group).get(0).equals(group.getString("leader")));
+  }
+
+  /** At every running node: each judges the next change by the reports that have reached it. */
+  private void awaitAllGroups(String what, Predicate<JSONObject> condition) {
+    for (int node : running()) {
+      Await.until(
+          what + " at " + cluster.node(node).name(),
+          LIMIT,
+          () -> isCurrent(node) && list(node, "groups").stream().allMatch(condition),
+          () -> shown() + cluster.logs());
+    }
   }
 
   /** Waits until the cluster has {@code count} nodes. */
@@ -110,7 +133,11 @@ final class PlacementAdmin {
   }
 
   private List<JSONObject> list(String what) throws IOException {
-    HttpReply response = ask("GET", "/admin/" + what, "");
+    return list(listening(), what);
+  }
+
+  private List<JSONObject> list(int node, String what) throws IOException {
+    HttpReply response = http.ask(node, "GET", "/admin/" + what, "", "");
     if (response.status() != 200) {
       throw new IOException(what + ": " + response.status());
     }
@@ -125,15 +152,24 @@ final class PlacementAdmin {
     }
   }
 
-  private HttpReply ask(String method, String target, String body) throws IOException {
-    IOException last = new IOException("no node runs");
-    for (int i = 0; i < cluster.size(); i++) {
-      if (cluster.responding(i)) {
-        try {
-          return http.ask(i, method, target, "", body);
-        } catch (IOException e) {
-          last = e;
+  private int[] running() {
+    return IntStream.range(0, cluster.size()).filter(cluster::responding).toArray();
+  }
+
+  private boolean isCurrent(int node) throws IOException {
+    return cluster.status(node).epoch() >= epoch;
+  }
+
+  /** The first node that responds, and knows the last change. */
+  private int listening() throws IOException {
+    IOException last = new IOException("no running node has epoch " + epoch);
+    for (int node : running()) {
+      try {
+        if (isCurrent(node)) {
+          return node;
         }
+      } catch (IOException e) {
+        last = e;
       }
     }
     throw last;
