@@ -63,6 +63,11 @@ record ClusterSpec(
     return new ClusterSpec(nodes, dataGroups, more, environments, optimized);
   }
 
+  /** This spec with the I/O threads of eight cores. One hides every race between connections. */
+  ClusterSpec withFourIoThreads() {
+    return with("http.io-threads", "4");
+  }
+
   /** This spec with another environment of one node. */
   ClusterSpec withEnvironment(int node, Map<String, String> environment) {
     Map<Integer, Map<String, String>> more = new TreeMap<>(environments);

@@ -16,7 +16,7 @@ class ProtocolsTest {
   @Test
   void everyResponseIsRightAndNothingIsLost(@TempDir Path directory) throws Exception {
     long seed = TestSettings.seed("protocols");
-    ClusterSpec spec = ClusterSpec.calm();
+    ClusterSpec spec = ClusterSpec.calm().withFourIoThreads();
     List<Integer> redisPorts = FreePorts.take(spec.nodes());
     for (int i = 0; i < spec.nodes(); i++) {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", redisPorts.get(i).toString()));

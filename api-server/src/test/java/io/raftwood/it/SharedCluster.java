@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class SharedCluster implements ParameterResolver {
   /** With several groups, whoever counts on there being one is noticed. */
   private static final ClusterSpec SPEC =
-      ClusterSpec.calm().with("auth.iterations", "1000").withDataGroups(3);
+      ClusterSpec.calm().with("auth.iterations", "1000").withDataGroups(3).withFourIoThreads();
 
   private static Optional<SharedCluster.Running> running = Optional.empty();
 

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +38,6 @@ class TortureIT {
   private static final String NAME = "torture";
   private static final String NO_CUTS = "SKIPPED fault power-cut";
   private static final String SEED = TestSettings.text("torture-seed", "1");
-  private static final int RUNS_MAX = 3;
 
   @TempDir Path directory;
 
@@ -48,36 +45,15 @@ class TortureIT {
   void clientsSeeNothingWrongUnderFaults() throws Exception {
     Path report = Path.of("target", "torture.html").toAbsolutePath();
     Files.createDirectories(report.getParent());
-    TortureProcess.Ending ending = judged(() -> run(report));
+    TortureProcess.Ending ending = run(report);
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text()).contains("GREEN  ./raftwood torture --seed ");
     assertThat(ending.text()).contains("LINEARIZABLE").doesNotContain("FAILED", "faults: 0 ");
     assertThat(report).content().contains("<svg");
   }
 
-  private static TortureProcess.Ending judged(Callable<TortureProcess.Ending> run)
-      throws Exception {
-    return repeatedWhile(TortureIT::saysNothing, run);
-  }
-
-  private static TortureProcess.Ending repeatedWhile(
-      Predicate<TortureProcess.Ending> inconclusive, Callable<TortureProcess.Ending> run)
-      throws Exception {
-    TortureProcess.Ending ending = run.call();
-    for (int runs = 1; runs < RUNS_MAX && inconclusive.test(ending); runs++) {
-      TestSettings.say(NAME, "inconclusive, and repeated:\n" + ending.text());
-      ending = run.call();
-    }
-    return ending;
-  }
-
   private static boolean lacksAFault(TortureProcess.Ending ending) {
     return ending.text().contains("SKIPPED fault ");
-  }
-
-  /** It could not be judged, or not be done: the machine was too busy for it. */
-  private static boolean saysNothing(TortureProcess.Ending ending) {
-    return ending.exitCode() != 0 && !ending.text().contains("RED  ./raftwood torture");
   }
 
   private TortureProcess.Ending run(Path report) throws Exception {
@@ -126,8 +102,9 @@ class TortureIT {
   /** The run checks that the node exits and logs why, and that it rejoins. */
   @Test
   void aNodeWhoseSyncsFailStopsAndLosesNoWrite() throws Exception {
-    String[] options = "--seed 1 --workload writes --fault sync-fails --duration 3".split(" ");
-    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    String[] options =
+        "--seed 1 --workload writes --fault sync-fails --every-fault --duration 3".split(" ");
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
     TestSettings.say(NAME, ending.text());
     Assumptions.assumeFalse(lacksAFault(ending), "the fault could not be injected");
     assertThat(ending.exitCode()).as(ending.text()).isZero();
@@ -143,8 +120,7 @@ class TortureIT {
   @Tag("release")
   void seedsWithRareRacesAreGreen(String seed) throws Exception {
     TortureProcess.Ending ending =
-        judged(
-            () -> TortureProcess.run(directory, "--seed", seed, "--fault", faultsOfTheseSeeds()));
+        TortureProcess.run(directory, "--seed", seed, "--fault", faultsOfTheseSeeds());
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
   }
@@ -202,11 +178,11 @@ class TortureIT {
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
         ("--workload watch,txn,scripts,queues,pubsub,groups,tracking"
-                + " --fault kill-leader,pause-leader"
+                + " --fault kill-leader,pause-leader --every-fault"
                 + " --duration 10 --seed "
                 + SEED)
             .split(" ");
-    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text())
@@ -224,7 +200,7 @@ class TortureIT {
   @Tag("release")
   void recordsMoveAfterARaiseOfTheLevelWhileLeadersDie() throws Exception {
     String[] options = "--workload level --fault kill-leader --duration 10 --seed 2".split(" ");
-    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text()).contains("PASSED level: all old records have moved");
   }
@@ -268,9 +244,9 @@ class TortureIT {
   @Test
   void aDisturbedSplitFinishesAndLeavesNothingBehind() throws Exception {
     String[] options =
-        "--seed 3 --workload census,backup,register,redis,watch --fault split --duration 3"
+        "--seed 3 --workload census,backup,register,redis,watch --fault split --every-fault --duration 3"
             .split(" ");
-    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text())
@@ -301,8 +277,9 @@ class TortureIT {
   @Tag("release")
   void pinnedDatabasesStayWholeThroughDisturbedSplitsAndPins() throws Exception {
     String[] options =
-        ("--workload pins --fault split,pin --duration 90 --rest 2 --seed " + SEED).split(" ");
-    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+        ("--workload pins --fault split,pin --every-fault --duration 90 --rest 2 --seed " + SEED)
+            .split(" ");
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
     TestSettings.say(NAME, ending.text());
 
     assertThat(ending.exitCode()).as(ending.text()).isZero();
@@ -358,12 +335,10 @@ class TortureIT {
   }
 
   private TortureProcess.Ending defective(String testFault, String... options) throws Exception {
-    List<String> all = new ArrayList<>(List.of("--test-fault", testFault, "--seed", "1"));
+    List<String> all =
+        new ArrayList<>(List.of("--test-fault", testFault, "--seed", "1", "--every-fault"));
     all.addAll(List.of(options));
-    TortureProcess.Ending ending =
-        repeatedWhile(
-            TortureIT::lacksAFault,
-            () -> TortureProcess.run(directory, all.toArray(String[]::new)));
+    TortureProcess.Ending ending = TortureProcess.run(directory, all.toArray(String[]::new));
     TestSettings.say(NAME, ending.text());
     Assumptions.assumeFalse(lacksAFault(ending), "the fault could not be injected");
     assertThat(ending.exitCode()).as(ending.text()).isEqualTo(1);

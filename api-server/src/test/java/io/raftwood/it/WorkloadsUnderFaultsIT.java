@@ -26,7 +26,7 @@ class WorkloadsUnderFaultsIT {
 
   @Test
   void oneGroupSurvivesKillsPausesAndRestarts() throws Exception {
-    ClusterSpec spec = ClusterSpec.threeNodes();
+    ClusterSpec spec = ClusterSpec.threeNodes().withFourIoThreads();
     boolean optimized = Boolean.parseBoolean(TestSettings.text("optimized", "false"));
     try (Cluster cluster =
         ProcessCluster.start(optimized ? spec.fullyOptimized() : spec, directory)) {
@@ -41,7 +41,8 @@ class WorkloadsUnderFaultsIT {
   @Tag("release")
   void threeGroupsSurviveKillsOfTheirLeaders() throws Exception {
     try (Cluster cluster =
-        ProcessCluster.start(ClusterSpec.threeNodes().withDataGroups(3), directory)) {
+        ProcessCluster.start(
+            ClusterSpec.threeNodes().withFourIoThreads().withDataGroups(3), directory)) {
       loadWhileLeadersAreKilled(cluster, 3);
     }
   }

@@ -33,6 +33,8 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
     Duration timeout = Duration.ofMillis(Long.parseLong(one(random, "700", "1500", "3000")));
     // Seldom and short: a run has many starts, and each warm-up takes a processor.
     servers.put("node.warm-up", one(random, "0s", "0s", "0s", "2s"));
+    // On two cores the default is one thread, which hides every race between connections.
+    servers.put("http.io-threads", seed % 2 == 0 ? "1" : "4");
     return new SeededSettings(servers, timeout);
   }
 

@@ -95,6 +95,11 @@ public final class TortureCommand implements Callable<Integer> {
   private List<String> faults = new ArrayList<>();
 
   @Option(
+      names = "--every-fault",
+      description = "go on after --duration until every fault has struck; undecided if one cannot")
+  private boolean everyFault;
+
+  @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "30",
@@ -247,6 +252,7 @@ public final class TortureCommand implements Callable<Integer> {
       return new TorturePlan(
           names,
           kinds(),
+          everyFault,
           Duration.ofSeconds(seconds),
           rest(),
           diskOptions.cuts,

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param workloads by name
  * @param faults that may be injected
+ * @param everyFault whether all of {@code faults} must strike, however long that takes
  * @param duration of the load under faults, unless it ends with the last power cut
  * @param rest more time without a fault before each one
  * @param cuts how often the power of all nodes fails instead of {@code faults}; 0 = never
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 record TorturePlan(
     List<String> workloads,
     List<FaultKind> faults,
+    boolean everyFault,
     Duration duration,
     Duration rest,
     int cuts,
@@ -134,6 +136,7 @@ record TorturePlan(
     String kinds = faults.stream().map(FaultKind::token).collect(Collectors.joining(","));
     boolean all = faults.size() == FaultKind.values().length;
     return (all ? "" : " --fault " + (kinds.isEmpty() ? "none" : kinds))
+        + (everyFault ? " --every-fault" : "")
         + " --duration "
         + duration.toSeconds()
         + (rest.isZero() ? "" : " --rest " + rest.toSeconds());

@@ -12,6 +12,7 @@ import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.disk.CacheDirectories;
 import io.raftwood.bench.torture.disk.DiskLayer;
 import io.raftwood.bench.torture.disk.Disks;
+import io.raftwood.bench.torture.fault.FaultCoverage;
 import io.raftwood.bench.torture.fault.FaultKind;
 import io.raftwood.bench.torture.fault.FaultSchedule;
 import io.raftwood.bench.torture.fault.PowerCuts;
@@ -110,7 +111,7 @@ final class TortureRun {
       }
       progress.accept("starting " + plan.nodes() + " nodes");
       cluster.start();
-      torture(cluster, new Links(network), possible(network, disks, preloads));
+      torture(cluster, new Links(network), coverage(network, disks, preloads));
     } finally {
       cluster.close();
       memory.close();
@@ -150,7 +151,7 @@ final class TortureRun {
     return new TortureCluster(command, network, disks, preloads, shape, directory);
   }
 
-  private void torture(TortureCluster cluster, Links links, List<FaultKind> kinds)
+  private void torture(TortureCluster cluster, Links links, FaultCoverage coverage)
       throws IOException, InterruptedException {
     List<Workload> workloads =
         plan.workloads().stream().map(name -> workload(name, cluster)).toList();
@@ -164,7 +165,7 @@ final class TortureRun {
     boolean whole;
     try (LeaderWatch watch = LeaderWatch.start(cluster, timeline, leaders);
         ClientThreads threads = ClientThreads.start(workloads, clients, endpoints)) {
-      strike(cluster, links, kinds);
+      strike(cluster, links, coverage);
       whole = awaitWhole(cluster);
       threads.stop();
     }
@@ -172,7 +173,8 @@ final class TortureRun {
         .filter(fault -> fault.detail().contains("which "))
         .forEach(fault -> facts.add(fault.name() + " of " + fault.detail()));
     judge(cluster, workloads, endpoints, whole);
-    struck(kinds);
+    facts.addAll(coverage.misses());
+    results.addAll(coverage.results());
     if (!results.stream().allMatch(CheckResult::green)) {
       for (Workload workload : workloads) {
         workload.keep(directory);
@@ -189,20 +191,20 @@ final class TortureRun {
     };
   }
 
-  private void strike(TortureCluster cluster, Links links, List<FaultKind> kinds)
+  private void strike(TortureCluster cluster, Links links, FaultCoverage coverage)
       throws IOException, InterruptedException {
-    if (plan.cuts() > 0 && !kinds.isEmpty()) {
+    if (plan.cuts() > 0 && !coverage.possible().isEmpty()) {
       progress.accept(plan.cuts() + " power cuts of all nodes, " + plan.writes() + " writes");
       int between = (plan.writes() + plan.cuts() - 1) / plan.cuts();
       new PowerCuts(cluster, timeline, seed, progress).run(plan.cuts(), between);
+      if (!timeline.faults().isEmpty()) {
+        coverage.struck(FaultKind.POWER_CUT);
+      }
       return;
     }
     progress.accept(plan.duration().toSeconds() + " s of load and faults");
-    FaultSchedule schedule = new FaultSchedule(cluster, links, timeline, failovers, kinds, seed);
-    schedule.run(plan.duration(), plan.rest());
-    schedule
-        .notDone()
-        .forEach((kind, why) -> results.add(CheckResult.skipped("fault " + kind.token(), why)));
+    new FaultSchedule(cluster, links, timeline, failovers, coverage, seed)
+        .run(plan.duration(), plan.rest());
   }
 
   /** After the last healing all nodes must get ready by themselves. */
@@ -271,8 +273,8 @@ final class TortureRun {
     }
   }
 
-  private List<FaultKind> possible(Network network, Disks disks, Preloads preloads) {
-    List<FaultKind> kinds = new ArrayList<>();
+  private FaultCoverage coverage(Network network, Disks disks, Preloads preloads) {
+    FaultCoverage coverage = new FaultCoverage(plan.faults(), plan.everyFault());
     for (FaultKind kind : plan.faults()) {
       Optional<String> few =
           plan.nodes() < kind.nodes()
@@ -286,36 +288,9 @@ final class TortureRun {
             case SYNCS -> preloads.noSyncs().or(() -> few);
             case CLOCKS -> preloads.noClocks().or(() -> few);
           };
-      reason.ifPresent(why -> results.add(CheckResult.skipped("fault " + kind.token(), why)));
-      if (reason.isEmpty()) {
-        kinds.add(kind);
-      }
+      reason.ifPresent(why -> coverage.impossible(kind, why));
     }
-    return kinds;
-  }
-
-  /** A run in which no fault could be injected proves nothing. */
-  private void struck(List<FaultKind> possible) {
-    String name = "faults";
-    List<String> struck =
-        timeline.faults().stream().map(Timeline.Span::name).distinct().sorted().toList();
-    List<String> left =
-        possible.stream()
-            .map(FaultKind::token)
-            .filter(word -> !struck.contains(word) && !skipped("fault " + word))
-            .toList();
-    if (plan.faults().isEmpty()) {
-      results.add(CheckResult.passed(name, "none were wanted"));
-    } else if (struck.isEmpty()) {
-      results.add(CheckResult.unknown(name, "none struck"));
-    } else {
-      String rest = left.isEmpty() ? "" : "; there was no time for " + String.join(", ", left);
-      results.add(CheckResult.passed(name, struck.size() + " kinds struck" + rest));
-    }
-  }
-
-  private boolean skipped(String name) {
-    return results.stream().anyMatch(result -> result.name().equals(name));
+    return coverage;
   }
 
   private static void removeHook(Thread hook) {

@@ -24,6 +24,7 @@ class TorturePlanTest {
         new TorturePlan(
             List.of("register", "bank"),
             List.of(FaultKind.KILL_ONE, FaultKind.DEAF),
+            true,
             Duration.ofSeconds(60),
             Duration.ofSeconds(9),
             0,
@@ -38,7 +39,7 @@ class TorturePlanTest {
     assertThat(plan.command(7))
         .isEqualTo(
             "./raftwood torture --seed 7 --workload register,bank --fault kill-one,deaf"
-                + " --duration 60 --rest 9 --nodes 5 --groups 3 --network loopback"
+                + " --every-fault --duration 60 --rest 9 --nodes 5 --groups 3 --network loopback"
                 + " --tls --disks directories --test-fault stale-reads");
     assertThat(plan.jvmFlags()).containsExactly("-Draftwood.test-faults=stale-reads");
   }
@@ -59,6 +60,13 @@ class TorturePlanTest {
     assertThat(chosen.get("raft.prefer-leader")).hasSize(2);
     assertThat(chosen.get("raft.snapshot-log-margin")).hasSize(3);
     assertThat(chosen.get("dt.leaf-max")).hasSize(3);
+  }
+
+  @Test
+  void everyOtherSeedHasFourIoThreads() {
+    assertThat(List.of(-1, 0, 1, 2))
+        .extracting(seed -> SeededSettings.of(seed).servers().get("http.io-threads"))
+        .containsExactly("4", "1", "4", "1");
   }
 
   /** Killed processes leave their memory behind, machines without power do not. */
@@ -86,6 +94,7 @@ class TorturePlanTest {
     return new TorturePlan(
         List.of(workload),
         List.of(faults),
+        false,
         Duration.ofSeconds(8),
         Duration.ZERO,
         0,

@@ -28,6 +28,11 @@ final class FaultChoice {
     return take(kinds, untried);
   }
 
+  /** The next kind that has had no turn; {@code again} if all have. */
+  FaultKind nextOr(FaultKind again) {
+    return take(List.of(again), untried);
+  }
+
   /** A kind to inject together with {@code first}; empty if none is allowed or available. */
   Optional<FaultKind> nextBeside(FaultKind first) {
     List<FaultKind> possible =

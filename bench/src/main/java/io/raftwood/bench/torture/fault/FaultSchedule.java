@@ -7,12 +7,9 @@ import io.raftwood.bench.torture.timeline.Timeline;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,10 +32,10 @@ public final class FaultSchedule {
   private final Random random;
   private final FaultChoice choice;
   private final FailoverCheck failovers;
-  private final Map<FaultKind, String> notDone = new ConcurrentHashMap<>();
+  private final FaultCoverage coverage;
 
   /**
-   * A schedule of {@code kinds}, which this machine must support; none = no faults.
+   * A schedule of the faults that {@code coverage} counts as possible; none = no faults.
    *
    * @param timeline records the faults
    * @param failovers records how long groups were without a leader
@@ -48,18 +45,19 @@ public final class FaultSchedule {
       Links links,
       Timeline timeline,
       FailoverCheck failovers,
-      List<FaultKind> kinds,
+      FaultCoverage coverage,
       long seed) {
     this.failovers = failovers;
     this.cluster = cluster;
     this.links = links;
     this.timeline = timeline;
     this.random = new Random(new SplittableRandom(~seed).nextLong());
-    this.choice = new FaultChoice(kinds, random);
+    this.coverage = coverage;
+    this.choice = new FaultChoice(coverage.possible(), random);
   }
 
   /**
-   * Injects faults for about {@code time}, then heals everything.
+   * Injects faults for about {@code time}, then those that are still due, and heals everything.
    *
    * @param rest is added to the quiet time before each fault
    * @throws IOException if something cannot be healed
@@ -71,8 +69,12 @@ public final class FaultSchedule {
       while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
         Waits.pause(between(QUIET_MIN_MILLIS, QUIET_MAX_MILLIS).plus(rest));
         if (choice.any() && System.nanoTime() - end < 0) {
-          strike(second, time);
+          strike(choice.next(), second, time);
         }
+      }
+      while (coverage.due().isPresent() && !Thread.currentThread().isInterrupted()) {
+        Waits.pause(between(QUIET_MIN_MILLIS, QUIET_MAX_MILLIS).plus(rest));
+        strike(choice.nextOr(coverage.due().get()), second, time);
       }
     } finally {
       second.shutdownNow();
@@ -80,14 +82,8 @@ public final class FaultSchedule {
     }
   }
 
-  /** The kinds that had no possible target when their turn came, and why. */
-  public Map<FaultKind, String> notDone() {
-    return Map.copyOf(notDone);
-  }
-
-  private void strike(ExecutorService second, Duration time)
+  private void strike(FaultKind kind, ExecutorService second, Duration time)
       throws IOException, InterruptedException {
-    FaultKind kind = choice.next();
     Optional<FaultKind> other = random.nextInt(4) == 0 ? choice.nextBeside(kind) : Optional.empty();
     FaultContext strike = newStrike();
     FaultContext otherStrike = newStrike();
@@ -116,9 +112,9 @@ public final class FaultSchedule {
     try {
       String whom = FaultActions.execute(kind, strike, time);
       timeline.fault(kind.token(), whom, start);
-      notDone.remove(kind);
+      coverage.struck(kind);
     } catch (FaultNotDoneException e) {
-      notDone.put(kind, e.getMessage());
+      coverage.missed(kind, e.getMessage());
     }
   }
 
