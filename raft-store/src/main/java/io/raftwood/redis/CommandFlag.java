@@ -1,11 +1,35 @@
 package io.raftwood.redis;
 
-/** A property of a command that routing, access control or scripts depend on. */
+/** A property of a command that routing, access control, scripts or full disks depend on. */
 public enum CommandFlag {
   /** The command may change data, so it goes through the log and needs the role {@code write}. */
   WRITE,
   /** A write that is accepted while disks are full, because it does not make the data grow. */
   ALLOWED_WHEN_FULL,
+
+  /** It pops, moves, claims, removes or acknowledges elements of a queue, as a worker does. */
+  TAKES_JOBS,
+
+  /** With {@link #TAKES_JOBS}: the reply is an array of a cursor, the jobs, and perhaps more. */
+  CURSOR_FIRST,
+
+  /** It stores no more than its arguments, so a worker may send it while disks are full. */
+  STORES_ARGUMENTS,
+
+  /** With {@link #STORES_ARGUMENTS}: producers send it too, so a worker must be moving a job. */
+  ENQUEUES,
+
+  /** It removes the fields or members that it names, where a worker may have kept a job. */
+  REMOVES_ELEMENTS,
+
+  /** It may add to a list, sorted set or stream, and so wake a blocked client. */
+  FILLS_QUEUE,
+
+  /** It only publishes a message, which any group can do. */
+  PUBLISHES,
+
+  /** It can use keys that its arguments do not name. */
+  UNDECLARED_KEYS,
   /**
    * A write whose reply shows stored data. It also needs the role {@code read}, and its reply may
    * have 1 MiB instead of 64 KiB.

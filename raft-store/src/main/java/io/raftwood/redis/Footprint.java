@@ -29,14 +29,13 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
     if (command instanceof RedisTransaction transaction) {
       return ofTransaction(transaction);
     }
+    int database = command.database();
     if (command instanceof GenericCommand generic) {
-      int database = generic.invocation().database();
       return new Footprint(
           keysOf(generic.invocation().arguments(), database, generic.keys()),
           wholeDatabasesOf(generic),
           database);
     }
-    int database = command instanceof InDatabase wrapper ? wrapper.database() : 0;
     return new Footprint(in(database, RedisTransaction.keys(command)), List.of(), database);
   }
 

@@ -28,8 +28,8 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
   }
 
   @Override
-  public boolean repliesWithValue() {
-    return has(CommandFlag.RETURNS_DATA);
+  public int database() {
+    return invocation.database();
   }
 
   @Override
@@ -50,10 +50,5 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   public GenericCommand confinedTo(DatabaseSet databases) {
     return new GenericCommand(invocation.confinedTo(databases), keys, flags);
-  }
-
-  /** Whether the command {@code name} can use keys that its arguments do not name. */
-  public static boolean findsKeys(String name) {
-    return name.startsWith("eval") || name.startsWith("sort");
   }
 }

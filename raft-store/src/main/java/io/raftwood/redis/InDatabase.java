@@ -41,8 +41,8 @@ public record InDatabase(int database, RedisCommand command) implements RedisCom
   }
 
   @Override
-  public boolean repliesWithValue() {
-    return command.repliesWithValue();
+  public boolean has(CommandFlag flag) {
+    return command.has(flag);
   }
 
   @Override

@@ -1,5 +1,11 @@
 package io.raftwood.redis;
 
+import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.REMOVES_ELEMENTS;
+import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import java.util.ArrayList;
@@ -31,6 +37,11 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
 
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -43,6 +54,11 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
 
   /** Adds to the integer in a field, and replies with the sum: {@code HINCRBY}. */
   record IncrementField(Bytes key, Bytes field, long delta) implements ObjectWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(key);
@@ -61,6 +77,11 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
    */
   record IncrementFieldDecimal(Bytes key, Bytes field, Bytes delta) implements ObjectWrite {
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -78,6 +99,13 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
 
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == ALLOWED_WHEN_FULL
+          || flag == REMOVES_ELEMENTS
+          || flag == TAKES_JOBS && type == ObjectType.SORTED_SET;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -92,6 +120,11 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   record AddMembers(Bytes key, List<Bytes> members) implements ObjectWrite {
     public AddMembers {
       members = List.copyOf(members);
+    }
+
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
     }
 
     @Override
@@ -116,8 +149,8 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     public static final long ONE = -1;
 
     @Override
-    public boolean repliesWithValue() {
-      return true;
+    public boolean has(CommandFlag flag) {
+      return flag == RETURNS_DATA || flag == ALLOWED_WHEN_FULL;
     }
 
     @Override

@@ -11,7 +11,7 @@ public sealed interface RedisCommand
 
   /** Whether it is a write whose reply shows stored data. */
   default boolean repliesWithValue() {
-    return false;
+    return has(CommandFlag.RETURNS_DATA);
   }
 
   /** Whether it is a write whose reply may be too long for the result of a single command. */
@@ -26,7 +26,16 @@ public sealed interface RedisCommand
         || this instanceof ObjectRead.HasElements;
   }
 
-  /** Whether it is a generic command whose entry in the table has {@code flag}. */
+  /** The selected database. The calls of a transaction each have their own. */
+  default int database() {
+    return 0;
+  }
+
+  /**
+   * Whether it has {@code flag}: a generic command from its entry in the table, a {@link
+   * RedisWrite} from its record, which stands for several entries. For {@link CommandFlag#WRITE}
+   * ask {@link #writes}.
+   */
   default boolean has(CommandFlag flag) {
     return false;
   }

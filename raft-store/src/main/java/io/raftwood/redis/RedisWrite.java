@@ -1,5 +1,10 @@
 package io.raftwood.redis;
 
+import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
+
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
@@ -38,8 +43,8 @@ public sealed interface RedisWrite extends RedisCommand {
   record Set(Bytes key, Bytes value, Expiry expiry, When when, SetReply reply)
       implements RedisWrite {
     @Override
-    public boolean repliesWithValue() {
-      return reply == SetReply.OLD_VALUE;
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS || flag == RETURNS_DATA && reply == SetReply.OLD_VALUE;
     }
 
     @Override
@@ -81,8 +86,8 @@ public sealed interface RedisWrite extends RedisCommand {
   /** Removes a key and replies with its value: {@code GETDEL}. */
   record GetAndDelete(Bytes key) implements RedisWrite {
     @Override
-    public boolean repliesWithValue() {
-      return true;
+    public boolean has(CommandFlag flag) {
+      return flag == RETURNS_DATA || flag == ALLOWED_WHEN_FULL;
     }
 
     @Override
@@ -99,8 +104,8 @@ public sealed interface RedisWrite extends RedisCommand {
   /** Changes a key's expiry and replies with its value: {@code GETEX}. */
   record GetAndExpire(Bytes key, Expiry expiry) implements RedisWrite {
     @Override
-    public boolean repliesWithValue() {
-      return true;
+    public boolean has(CommandFlag flag) {
+      return flag == RETURNS_DATA;
     }
 
     @Override
@@ -148,6 +153,11 @@ public sealed interface RedisWrite extends RedisCommand {
   /** Adds to an integer, and replies with the sum: {@code INCR INCRBY DECR DECRBY}. */
   record Increment(Bytes key, long delta) implements RedisWrite {
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -190,6 +200,11 @@ public sealed interface RedisWrite extends RedisCommand {
     }
 
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == ALLOWED_WHEN_FULL;
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.delete(this);
     }
@@ -229,6 +244,11 @@ public sealed interface RedisWrite extends RedisCommand {
    */
   record Expire(Bytes key, Expiry expiry, ExpireWhen when) implements RedisWrite {
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -241,6 +261,11 @@ public sealed interface RedisWrite extends RedisCommand {
 
   /** Removes a key's expiry, and replies with 1 if it had one: {@code PERSIST}. */
   record Persist(Bytes key) implements RedisWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(key);
@@ -260,6 +285,11 @@ public sealed interface RedisWrite extends RedisCommand {
    */
   record Rename(Bytes from, Bytes to, boolean ifAbsent) implements RedisWrite {
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == FILLS_QUEUE;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(from, to);
     }
@@ -276,6 +306,11 @@ public sealed interface RedisWrite extends RedisCommand {
    * @param replace whether {@code to} may exist
    */
   record Copy(Bytes from, Bytes to, boolean replace) implements RedisWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == FILLS_QUEUE;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(from, to);

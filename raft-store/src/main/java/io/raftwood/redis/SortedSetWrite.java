@@ -1,5 +1,11 @@
 package io.raftwood.redis;
 
+import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
+
 import io.raftwood.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +52,11 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
     }
 
     @Override
+    public boolean has(CommandFlag flag) {
+      return flag == STORES_ARGUMENTS || flag == FILLS_QUEUE;
+    }
+
+    @Override
     public List<Bytes> keys() {
       return List.of(key);
     }
@@ -58,6 +69,11 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
 
   /** Removes members, and replies with how many: {@code ZREMRANGEBYRANK} and related commands. */
   record RemoveRange(Bytes key, MemberRange range) implements SortedSetWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == ALLOWED_WHEN_FULL;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(key);
@@ -93,8 +109,8 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
     }
 
     @Override
-    public boolean repliesWithValue() {
-      return true;
+    public boolean has(CommandFlag flag) {
+      return flag == RETURNS_DATA || flag == ALLOWED_WHEN_FULL || flag == TAKES_JOBS;
     }
 
     @Override
@@ -105,6 +121,11 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
 
   /** Makes a sorted set of members of another, and replies with its size: {@code ZRANGESTORE}. */
   record StoreSelection(Bytes to, MemberSelection selection) implements SortedSetWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == FILLS_QUEUE;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(to, selection.key());
@@ -121,6 +142,11 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    * ZDIFFSTORE}.
    */
   record StoreCombination(Bytes to, Combination combination) implements SortedSetWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == FILLS_QUEUE;
+    }
+
     @Override
     public List<Bytes> keys() {
       List<Bytes> all = new ArrayList<>(combination.keys());

@@ -2,8 +2,10 @@ package io.raftwood.cli.follow;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.DatabaseKey;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
@@ -132,13 +134,14 @@ final class ChangeReader {
           Bytes.utf8(scope.databases().get((int) Arguments.number(command.get(at))).toString()));
     }
     int target = scope.databases().get(database);
-    List<DatabaseKey> keys =
+    RedisCommand parsed =
         CommandTable.parse(verb, command, target)
-            .map(parsed -> Footprint.of(parsed).keys())
             .orElseThrow(() -> RedisSyntaxException.of("Raftwood does not have this command"));
+    List<DatabaseKey> keys = Footprint.of(parsed).keys();
     long matching = keys.stream().filter(key -> scope.pattern().matches(key.name())).count();
     boolean undeclared =
-        verb.equals("sort") && command.stream().anyMatch(one -> one.toUtf8().contains("*"));
+        parsed.has(CommandFlag.UNDECLARED_KEYS)
+            && command.stream().anyMatch(one -> one.toUtf8().contains("*"));
     if (matching > 0
         && (matching < keys.size() || undeclared && !scope.pattern().equals(GlobPattern.ALL))) {
       throw RedisSyntaxException.of("it also uses keys outside --match");

@@ -5,16 +5,17 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.rdb.RdbElement;
 import io.raftwood.redis.rdb.RestoredValue;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Replay;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,10 +28,6 @@ final class CommandRewriter {
 
   private static final Set<String> ZADD_OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
 
-  /** What Redis 7.0 and later replicate in another form, since its effect depends on the time. */
-  private static final Pattern TIME_DEPENDENT =
-      Pattern.compile("h?(p?expire|expireat|getex)|p?setex|eval(sha)?");
-
   private CommandRewriter() {}
 
   /**
@@ -39,7 +36,6 @@ final class CommandRewriter {
    * @throws RedisSyntaxException if there are none
    */
   static List<List<Bytes>> rewrite(String verb, List<Bytes> original) {
-    require(!TIME_DEPENDENT.matcher(verb).matches(), "its effect depends on the source's clock");
     List<Bytes> command = new ArrayList<>(original);
     command.set(0, Bytes.utf8(verb));
     switch (verb) {
@@ -55,7 +51,11 @@ final class CommandRewriter {
       case "restore", "restore-asking" -> {
         return restoring(command);
       }
-      default -> {}
+      // Redis 7.0 and later replicate the other timed commands in one of the forms above.
+      default ->
+          require(
+              CommandTable.replay(verb) != Replay.TIMED,
+              "its effect depends on the source's clock");
     }
     return divided(verb, command);
   }
@@ -64,20 +64,6 @@ final class CommandRewriter {
     return switch (verb) {
       case "del", "unlink" -> pieces("del", command, 1, 1);
       case "mset", "msetnx" -> pieces("set", command, 1, 2);
-      case "sadd",
-          "srem",
-          "lpush",
-          "rpush",
-          "lpushx",
-          "rpushx",
-          "hset",
-          "hmset",
-          "hdel",
-          "zrem",
-          "pfadd",
-          "xdel" ->
-          pieces(verb, command, 2, ARGUMENTS_MAX);
-      case "xack" -> pieces(verb, command, 3, ARGUMENTS_MAX);
       case "zadd" -> {
         long options =
             command.stream()
@@ -87,11 +73,17 @@ final class CommandRewriter {
                 .count();
         yield pieces(verb, command, 2 + (int) options, ARGUMENTS_MAX);
       }
-      default -> {
-        require(
-            command.size() <= ARGUMENTS_MAX, "it has more than " + ARGUMENTS_MAX + " arguments");
-        yield List.of(command);
-      }
+      default ->
+          switch (CommandTable.replay(verb)) {
+            case ELEMENTS_OF_KEY -> pieces(verb, command, 2, ARGUMENTS_MAX);
+            case ELEMENTS_OF_GROUP -> pieces(verb, command, 3, ARGUMENTS_MAX);
+            case WHOLE, TIMED -> {
+              require(
+                  command.size() <= ARGUMENTS_MAX,
+                  "it has more than " + ARGUMENTS_MAX + " arguments");
+              yield List.of(command);
+            }
+          };
     };
   }
 

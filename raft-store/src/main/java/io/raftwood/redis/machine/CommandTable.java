@@ -41,6 +41,7 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandParser;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.syntax.Replay;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -166,12 +167,17 @@ public final class CommandTable {
   /** Whether an option of that command may name a key beyond those of its form. */
   public static boolean hasOptionalDestination(CommandSignature form) {
     return BY_NAME.containsKey(form.name())
-        && BY_NAME.get(form.name()).flags().contains(CommandFlag.OPTIONAL_DESTINATION);
+        && BY_NAME.get(form.name()).has(CommandFlag.OPTIONAL_DESTINATION);
   }
 
   /** The source key of a command with an optional destination, and that key if it is given. */
   public static List<Bytes> sourceAndDestination(List<Bytes> arguments) {
     return find(arguments).orElseThrow().keyFinder().apply(arguments);
+  }
+
+  /** How the command {@code name}, in lower case, is replayed from a replication stream. */
+  public static Replay replay(String name) {
+    return BY_NAME.containsKey(name) ? BY_NAME.get(name).replay() : Replay.WHOLE;
   }
 
   /** Finds a command that a node has sent to a replica, including internal ones. */

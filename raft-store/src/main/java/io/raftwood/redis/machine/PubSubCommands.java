@@ -51,7 +51,7 @@ final class PubSubCommands {
     return CommandSpec.of(
             new CommandSignature(name, 3, true, 0, 0, 0),
             (context, arguments) -> publish(context, kind, arguments.any(), arguments.any()))
-        .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.NO_DATABASE)
+        .with(CommandFlag.PUBLISHES, CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.NO_DATABASE)
         .withKeys(
             arguments -> {
               check(new Topic(kind, arguments.get(1)), arguments.get(2));

@@ -218,9 +218,7 @@ public final class RedisMachine implements TransactionalMachine {
   public boolean adds(Bytes command) {
     if (InvocationCodec.isInvocation(command)) {
       return !InvocationCodec.isInMode(command, Invocation.Mode.REMOVE_ONLY)
-          && specOf(command)
-              .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
-              .isEmpty();
+          && specOf(command).filter(spec -> spec.has(CommandFlag.ALLOWED_WHEN_FULL)).isEmpty();
     }
     return !AllowanceCodec.isMarked(command) && !RedisWriteCodec.removes(unwrap(command).payload());
   }

@@ -20,7 +20,7 @@ public record CrossingCounter(KvGroups groups, StorePolicy policy, Crossings cro
   /** Counts the command {@code name}, if its keys must share a group. */
   public void count(String name, RedisCommand command) {
     // Only the replica that runs such a command sees all its keys, and counts it.
-    if (!GenericCommand.findsKeys(name)) {
+    if (!command.has(CommandFlag.UNDECLARED_KEYS)) {
       spans(command).forEach(span -> crossings.count(name, span));
     }
   }

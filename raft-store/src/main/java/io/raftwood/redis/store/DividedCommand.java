@@ -105,7 +105,7 @@ final class DividedCommand {
       List<Integer> kept = new ArrayList<>();
       int rank = positions.get(0) - calls.size();
       for (int at : positions) {
-        if (Wakeups.isMessage(calls.get(at))) {
+        if (calls.get(at).has(CommandFlag.PUBLISHES)) {
           messages.add(at);
         } else {
           kept.add(at);

@@ -193,7 +193,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   /** Sends {@code command} to the group of {@code key}, which owns {@code slots}. */
   private CompletableFuture<Replicated<RedisReply>> send(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
-    CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, key, slots, options);
+    CompletableFuture<Replicated<RedisReply>> reply = sendOrSpend(command, key, slots, options);
     if (WorkerAllowance.takesJobs(command)) {
       return reply.thenApply(
           done -> {
@@ -201,7 +201,15 @@ public final class ReplicatedRedisStore implements GroupStore {
             return done;
           });
     }
-    if (!command.writes() || options.bundle().isPresent()) {
+    return reply;
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sendOrSpend(
+      RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
+    CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, key, slots, options);
+    if (!command.writes()
+        || options.bundle().isPresent()
+        || command.has(CommandFlag.ALLOWED_WHEN_FULL)) {
       return reply;
     }
     return reply.exceptionallyCompose(

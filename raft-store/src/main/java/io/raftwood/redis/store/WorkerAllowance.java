@@ -1,21 +1,12 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.GenericCommand;
-import io.raftwood.redis.InDatabase;
-import io.raftwood.redis.InternalCommand;
-import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.SortedSetWrite;
-import io.raftwood.redis.codec.RedisWriteCodec;
-import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.Draining;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -34,21 +25,6 @@ final class WorkerAllowance {
   /** Enough for the largest job that can be popped. */
   static final long BYTES_MAX = 16 << 20;
 
-  /** Commands that store no more than their arguments. */
-  private static final Set<Class<?>> RECORDING =
-      Set.of(
-          RedisWrite.Set.class,
-          RedisWrite.Increment.class,
-          RedisWrite.Expire.class,
-          RedisWrite.Persist.class,
-          ObjectWrite.SetFields.class,
-          ObjectWrite.IncrementField.class,
-          ObjectWrite.IncrementFieldDecimal.class,
-          ObjectWrite.AddMembers.class,
-          SortedSetWrite.Add.class);
-
-  private static final Set<String> PUSHING = Set.of("lpush", "rpush", "xadd");
-
   private final AtomicLongArray bytes = new AtomicLongArray(KvLimits.DATABASES);
 
   WorkerAllowance() {
@@ -57,81 +33,44 @@ final class WorkerAllowance {
     }
   }
 
-  /** Whether {@code command} takes jobs: a pop, move or claim. */
+  /** Whether {@code command}, or a call of that transaction, may take jobs. */
   static boolean takesJobs(RedisCommand command) {
-    return command.has(CommandFlag.ALLOWED_WHEN_FULL)
-        && command.has(CommandFlag.RETURNS_DATA)
-        && !name(command).equals("hgetdel");
+    return command instanceof RedisTransaction transaction
+        ? transaction.calls().stream().anyMatch(WorkerAllowance::takesJobs)
+        : command.has(CommandFlag.TAKES_JOBS);
   }
 
   /** Notes the reply to a command that {@link #takesJobs}. */
   void earn(RedisCommand command, RedisReply reply) {
-    // XAUTOCLAIM replies with a cursor also if it has claimed nothing.
-    long taken =
-        name(command).equals("xautoclaim") && reply instanceof RedisReply.Array parts
-            ? dataBytes(parts.replies().get(1))
-            : dataBytes(reply);
-    if (taken > 0 && !repeats(command)) {
-      bytes.updateAndGet(
-          database(command), old -> Math.min(BYTES_MAX, old + BYTES_PER_JOB + 2 * taken));
+    if (command instanceof RedisTransaction transaction && reply instanceof RedisReply.Array all) {
+      for (int i = 0; i < all.replies().size(); i++) {
+        earn(transaction.calls().get(i), all.replies().get(i));
+      }
+    } else {
+      Draining.jobs(command, reply)
+          .map(jobs -> BYTES_PER_JOB + 2 * dataBytes(jobs))
+          .ifPresent(
+              credit ->
+                  bytes.updateAndGet(command.database(), old -> Math.min(BYTES_MAX, old + credit)));
     }
   }
 
   /** Pays {@code cost} for {@code calls}, if a worker may send them and enough is left. */
   boolean spend(List<RedisCommand> calls, long cost) {
-    int database = database(calls.get(0));
+    int database = calls.get(0).database();
     // A job goes from one place to another; a producer removes nothing.
-    boolean moves = calls.stream().anyMatch(WorkerAllowance::removesElements);
-    return calls.stream()
-            .allMatch(
-                call -> database(call) == database && (records(call) || moves && pushes(call)))
+    boolean moves =
+        calls.stream()
+            .anyMatch(
+                call -> call.has(CommandFlag.TAKES_JOBS) || call.has(CommandFlag.REMOVES_ELEMENTS));
+    return calls.stream().allMatch(call -> call.database() == database && admits(call, moves))
         && bytes.getAndUpdate(database, old -> old >= cost ? old - cost : old) >= cost;
   }
 
-  private static boolean repeats(RedisCommand command) {
-    if (!(command instanceof GenericCommand generic)) {
-      return false;
-    }
-    List<Bytes> call = generic.invocation().arguments();
-    String name = name(command);
-    if (name.equals(InternalCommand.TAKE.name())) {
-      call = InternalCommand.TAKE.layout().decode(call.get(1)).call();
-    } else if (name.equals(InternalCommand.TAKE_AND_SETTLE.name())) {
-      call = InternalCommand.TAKE_AND_SETTLE.layout().decode(call.get(1)).take().call();
-    }
-    return Draining.repeats(call);
-  }
-
-  private static boolean removesElements(RedisCommand call) {
-    return InDatabase.unwrap(call) instanceof ObjectWrite.RemoveElements;
-  }
-
-  private static boolean records(RedisCommand call) {
-    RedisCommand plain = InDatabase.unwrap(call);
+  private static boolean admits(RedisCommand call, boolean moves) {
     return !call.writes()
         || call.has(CommandFlag.ALLOWED_WHEN_FULL)
-        || RECORDING.contains(plain.getClass())
-        || Draining.records(name(call)) && !pushes(call)
-        || plain instanceof RedisWrite write
-            && RedisWriteCodec.removes(RedisWriteCodec.encode(write));
-  }
-
-  private static boolean pushes(RedisCommand call) {
-    return PUSHING.contains(name(call));
-  }
-
-  /** Empty unless it is a generic command. */
-  private static String name(RedisCommand call) {
-    return call instanceof GenericCommand generic
-        ? Arguments.lower(generic.invocation().arguments().get(0))
-        : "";
-  }
-
-  private static int database(RedisCommand call) {
-    if (call instanceof GenericCommand generic) {
-      return generic.invocation().database();
-    }
-    return call instanceof InDatabase wrapper ? wrapper.database() : 0;
+        || call.has(CommandFlag.STORES_ARGUMENTS) && (moves || !call.has(CommandFlag.ENQUEUES));
   }
 
   private static long dataBytes(RedisReply reply) {

@@ -19,15 +19,19 @@ import java.util.OptionalLong;
  */
 public record BlockingPop(
     List<Bytes> sources, End end, OptionalLong count, Optional<Target> target, long timeoutMillis) {
-  /** The signatures of the blocking pops and moves. */
-  public static final List<CommandSignature> FORMS =
+  /** The signatures of the blocking pops. */
+  public static final List<CommandSignature> POPS =
       List.of(
           new CommandSignature("blpop", -3, true, 1, -2, 1),
           new CommandSignature("brpop", -3, true, 1, -2, 1),
           new CommandSignature("bzpopmin", -3, true, 1, -2, 1),
           new CommandSignature("bzpopmax", -3, true, 1, -2, 1),
           new CommandSignature("blmpop", -5, true, 0, 0, 0, 2),
-          new CommandSignature("bzmpop", -5, true, 0, 0, 0, 2),
+          new CommandSignature("bzmpop", -5, true, 0, 0, 0, 2));
+
+  /** The signatures of the blocking moves. */
+  public static final List<CommandSignature> MOVES =
+      List.of(
           new CommandSignature("blmove", 6, true, 1, 2, 1),
           new CommandSignature("brpoplpush", 4, true, 1, 2, 1));
 
@@ -52,7 +56,8 @@ public record BlockingPop(
   public record Target(Bytes key, End end) {}
 
   /**
-   * Reads a call of one of {@link #FORMS}, which has as many arguments as its arity says.
+   * Reads a call of one of {@link #POPS} or {@link #MOVES}, which has as many arguments as its
+   * arity says.
    *
    * @throws RedisSyntaxException when the arguments are invalid
    */

@@ -10,7 +10,13 @@ import java.util.function.Function;
  *
  * @param reader parses the arguments after the name, whose number is already checked
  */
-public record CommandParser(CommandSignature form, Function<Arguments, RedisCommand> reader) {
+public record CommandParser(
+    CommandSignature form, Function<Arguments, RedisCommand> reader, Replay replay) {
+
+  CommandParser(CommandSignature form, Function<Arguments, RedisCommand> reader) {
+    this(form, reader, Replay.WHOLE);
+  }
+
   /** A command that may change one key. */
   static CommandParser write(String name, int arity, Function<Arguments, RedisCommand> reader) {
     return new CommandParser(new CommandSignature(name, arity, true, 1, 1, 1), reader);
@@ -41,7 +47,12 @@ public record CommandParser(CommandSignature form, Function<Arguments, RedisComm
   CommandParser keysTo(int last, int step) {
     return new CommandParser(
         new CommandSignature(form.name(), form.arity(), form.writes(), form.firstKey(), last, step),
-        reader);
+        reader,
+        replay);
+  }
+
+  CommandParser replayed(Replay how) {
+    return new CommandParser(form, reader, how);
   }
 
   /**

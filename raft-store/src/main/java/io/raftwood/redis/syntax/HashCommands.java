@@ -43,14 +43,17 @@ final class HashCommands {
           read(
               "hrandfield", -2, arguments -> ElementCommands.choose(HASH, "withvalues", arguments)),
           read("hscan", -3, arguments -> ElementCommands.scan(HASH, arguments)),
-          write("hset", -4, arguments -> setFields(arguments, FieldReply.NEW)),
-          write("hmset", -4, arguments -> setFields(arguments, FieldReply.STATUS)),
+          write("hset", -4, arguments -> setFields(arguments, FieldReply.NEW))
+              .replayed(Replay.ELEMENTS_OF_KEY),
+          write("hmset", -4, arguments -> setFields(arguments, FieldReply.STATUS))
+              .replayed(Replay.ELEMENTS_OF_KEY),
           write("hsetnx", 4, arguments -> setFields(arguments, FieldReply.IF_ABSENT)),
           write(
-              "hdel",
-              -3,
-              arguments ->
-                  new ObjectWrite.RemoveElements(HASH, arguments.key(), arguments.elements())),
+                  "hdel",
+                  -3,
+                  arguments ->
+                      new ObjectWrite.RemoveElements(HASH, arguments.key(), arguments.elements()))
+              .replayed(Replay.ELEMENTS_OF_KEY),
           write(
               "hincrby",
               4,

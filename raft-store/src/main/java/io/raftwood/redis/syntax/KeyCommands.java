@@ -26,10 +26,14 @@ final class KeyCommands {
       List.of(
           write("del", -2, arguments -> new RedisWrite.Delete(arguments.keys())).keysTo(-1, 1),
           write("unlink", -2, arguments -> new RedisWrite.Delete(arguments.keys())).keysTo(-1, 1),
-          write("expire", -3, arguments -> expire(arguments, Rule.AFTER, true)),
-          write("pexpire", -3, arguments -> expire(arguments, Rule.AFTER, false)),
-          write("expireat", -3, arguments -> expire(arguments, Rule.AT, true)),
-          write("pexpireat", -3, arguments -> expire(arguments, Rule.AT, false)),
+          write("expire", -3, arguments -> expire(arguments, Rule.AFTER, true))
+              .replayed(Replay.TIMED),
+          write("pexpire", -3, arguments -> expire(arguments, Rule.AFTER, false))
+              .replayed(Replay.TIMED),
+          write("expireat", -3, arguments -> expire(arguments, Rule.AT, true))
+              .replayed(Replay.TIMED),
+          write("pexpireat", -3, arguments -> expire(arguments, Rule.AT, false))
+              .replayed(Replay.TIMED),
           write("persist", 2, arguments -> new RedisWrite.Persist(arguments.key())),
           write(
                   "rename",

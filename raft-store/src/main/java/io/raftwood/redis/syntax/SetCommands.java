@@ -38,14 +38,16 @@ final class SetCommands {
           read("sdiff", -2, arguments -> combine(arguments, SetOperation.DIFFERENCE)).keysTo(-1, 1),
           counted("sintercard", -3, false, SetCommands::countCommon),
           write(
-              "sadd",
-              -3,
-              arguments -> new ObjectWrite.AddMembers(arguments.key(), arguments.elements())),
+                  "sadd",
+                  -3,
+                  arguments -> new ObjectWrite.AddMembers(arguments.key(), arguments.elements()))
+              .replayed(Replay.ELEMENTS_OF_KEY),
           write(
-              "srem",
-              -3,
-              arguments ->
-                  new ObjectWrite.RemoveElements(SET, arguments.key(), arguments.elements())),
+                  "srem",
+                  -3,
+                  arguments ->
+                      new ObjectWrite.RemoveElements(SET, arguments.key(), arguments.elements()))
+              .replayed(Replay.ELEMENTS_OF_KEY),
           write("spop", -2, SetCommands::pop),
           write(
                   "smove",

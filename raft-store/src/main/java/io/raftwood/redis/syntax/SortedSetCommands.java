@@ -31,7 +31,7 @@ final class SortedSetCommands {
       List.of(
           write("zadd", -4, arguments -> ZaddArguments.read(arguments, false)),
           write("zincrby", 4, arguments -> ZaddArguments.read(arguments, true)),
-          write("zrem", -3, SortedSetCommands::removeMembers),
+          write("zrem", -3, SortedSetCommands::removeMembers).replayed(Replay.ELEMENTS_OF_KEY),
           write("zremrangebyrank", 4, arguments -> remove(arguments, RangeArguments::ranks)),
           write("zremrangebyscore", 4, arguments -> remove(arguments, RangeArguments::scores)),
           write("zremrangebylex", 4, arguments -> remove(arguments, RangeArguments::names)),

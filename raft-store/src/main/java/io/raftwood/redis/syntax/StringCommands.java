@@ -31,19 +31,19 @@ final class StringCommands {
               arguments -> new RedisRead.Inspect(arguments.key(), RedisRead.Trait.LENGTH)),
           read("getrange", 4, StringCommands::getRange),
           read("substr", 4, StringCommands::getRange),
-          write("set", -3, SetOptions::set),
+          write("set", -3, SetOptions::set).replayed(Replay.TIMED),
           write(
               "setnx", 3, arguments -> set(arguments, Expiry.NEVER, When.ABSENT, SetReply.NUMBER)),
           write(
               "getset",
               3,
               arguments -> set(arguments, Expiry.NEVER, When.ALWAYS, SetReply.OLD_VALUE)),
-          write("setex", 4, arguments -> setFor(arguments, "ex")),
-          write("psetex", 4, arguments -> setFor(arguments, "px")),
+          write("setex", 4, arguments -> setFor(arguments, "ex")).replayed(Replay.TIMED),
+          write("psetex", 4, arguments -> setFor(arguments, "px")).replayed(Replay.TIMED),
           write("mset", -3, arguments -> setMany(arguments, false)).keysTo(-1, 2),
           write("msetnx", -3, arguments -> setMany(arguments, true)).keysTo(-1, 2),
           write("getdel", 2, arguments -> new RedisWrite.GetAndDelete(arguments.key())),
-          write("getex", -2, SetOptions::getAndExpire),
+          write("getex", -2, SetOptions::getAndExpire).replayed(Replay.TIMED),
           write(
               "append", 3, arguments -> new RedisWrite.Append(arguments.key(), arguments.value())),
           write("setrange", 4, StringCommands::setRange),

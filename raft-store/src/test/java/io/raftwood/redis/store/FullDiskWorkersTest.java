@@ -149,6 +149,55 @@ class FullDiskWorkersTest {
     assertThat(call(0, call)).isNotEqualTo(OOM).isNotInstanceOf(RedisReply.Error.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zpopmin z",
+        "zpopmax z 2",
+        "zmpop 1 z min",
+        "zrem z m",
+        "lrem l 1 m",
+        "rpop blank"
+      })
+  void aJobPaysHoweverItIsTaken(String take) {
+    call(0, take);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+
+    redis.call("zadd", "z", "1", "m");
+    redis.call("rpush", "l", "m");
+    redis.call("rpush", "blank", "");
+    call(0, take);
+
+    assertThat(call(0, "set result 1")).isEqualTo(RedisReply.OK);
+  }
+
+  @Test
+  void aJobThatATransactionTakesPaysInItsDatabase() {
+    redis.callIn(2, Stream.of("zadd", "z", "1", JOB).map(Bytes::utf8).toList());
+    multi(2, "zrange z 0 0", "rpop empty");
+    assertThat(call(2, "set result " + JOB)).isEqualTo(OOM);
+
+    multi(2, "incr taken", "zpopmin z");
+
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    assertThat(call(2, "set result " + JOB)).isEqualTo(RedisReply.OK);
+  }
+
+  @Test
+  void aTransactionMayMoveAJobBetweenLists() {
+    call(0, "rpoplpush queue active");
+
+    assertThat(multi(0, "lrem active 1 " + JOB, "rpush failed job"))
+        .isEqualTo(new RedisReply.Array(List.of(ONE, ONE)));
+  }
+
+  @Test
+  void aBlockedPopThatFindsNothingPaysForNothing() {
+    execute(take(1, "brpop empty 0"));
+
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+  }
+
   @Test
   void aDeletedFieldIsNoJob() {
     redis.call("hset", "h", "f", "v");

@@ -11,6 +11,7 @@ import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.list.QueueCommands;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.BlockingPop;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,15 +22,18 @@ import java.util.stream.Stream;
  */
 public final class BlockingCommands {
   public static final List<CommandSpec> ALL =
-      BlockingPop.FORMS.stream()
-          .map(
-              form ->
-                  QueueCommands.popping(CommandSpec.of(form, BlockingCommands::run))
-                      .withKeys(call -> BlockingPop.parse(call).keys())
-                      .with(CommandFlag.BLOCKING))
+      Stream.concat(
+              BlockingPop.POPS.stream().map(BlockingCommands::blocking),
+              BlockingPop.MOVES.stream().map(form -> blocking(form).with(CommandFlag.FILLS_QUEUE)))
           .toList();
 
   private BlockingCommands() {}
+
+  private static CommandSpec blocking(CommandSignature form) {
+    return QueueCommands.popping(CommandSpec.of(form, BlockingCommands::run))
+        .withKeys(call -> BlockingPop.parse(call).keys())
+        .with(CommandFlag.BLOCKING);
+  }
 
   private static RedisReply run(CommandContext context, Arguments arguments) {
     BlockingPop pop = BlockingPop.read(arguments);

@@ -16,7 +16,6 @@ import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -61,6 +60,7 @@ public final class CommandContext {
   private final SeededNumbers random;
   private final FullDiskScript onFullDisks = new FullDiskScript(this);
   private Optional<ApplyContext> writes;
+  private boolean inScript;
 
   /** The slots used so far, if the command can use undeclared keys. */
   private Optional<SlotSpan> touched = Optional.empty();
@@ -109,8 +109,8 @@ public final class CommandContext {
 
   /** Runs the command. If it is aborted, its changes are undone. */
   public RedisReply run(CommandSpec spec, BiConsumer<String, SlotSpan> crossings) {
-    if (GenericCommand.findsKeys(spec.form().name())
-        || spec.flags().contains(CommandFlag.ALL_KEYS)) {
+    inScript = spec.has(CommandFlag.SCRIPT);
+    if (spec.has(CommandFlag.UNDECLARED_KEYS) || spec.has(CommandFlag.ALL_KEYS)) {
       touched = Optional.of(new SlotSpan());
     }
     Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
@@ -156,7 +156,7 @@ public final class CommandContext {
             }
           }
           RedisReply reply = implement(spec, arguments);
-          if (mode() == Invocation.Mode.REMOVE_ONLY) {
+          if (mode() == Invocation.Mode.REMOVE_ONLY && spec.form().writes()) {
             onFullDisks.note(spec, arguments, reply);
           }
           return reply;
@@ -313,7 +313,7 @@ public final class CommandContext {
 
   /** Whether the running command is a script, or was called by one. */
   public boolean isInScript() {
-    return Arguments.lower(invocation.arguments().get(0)).startsWith("eval");
+    return inScript;
   }
 
   public Invocation.Mode mode() {

@@ -9,12 +9,11 @@ import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandParser;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.syntax.Replay;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.function.UnaryOperator;
  *
  * @param form name, arity and key positions, as {@code COMMAND} shows them
  * @param level the feature level from which the log and scripts may have the command
+ * @param replay what {@code import --follow} may do with the command
  * @param keyFinder from all arguments to the keys among them; may throw a syntax error
  * @param parser for a command that is logged as a record with a tag of its own
  */
@@ -35,6 +35,7 @@ public record CommandSpec(
     CommandSignature form,
     Set<CommandFlag> flags,
     int level,
+    Replay replay,
     UnaryOperator<List<Bytes>> keyFinder,
     Implementation implementation,
     Optional<CommandParser> parser) {
@@ -66,6 +67,7 @@ public record CommandSpec(
         form,
         form.writes() ? Set.of(CommandFlag.WRITE) : Set.of(),
         Feature.GENERIC_COMMANDS.level(),
+        Replay.WHOLE,
         arguments -> positionalKeys(form, arguments),
         implementation,
         Optional.empty());
@@ -77,12 +79,13 @@ public record CommandSpec(
         of(
             parser.form(),
             (context, arguments) -> context.execute(parser.reader().apply(arguments)));
-    return spec.withKeys(arguments -> List.of()).parsedBy(parser);
+    return spec.withKeys(arguments -> List.of()).replayed(parser.replay()).parsedBy(parser);
   }
 
   /** This entry for a command that clients send as a record. */
   public CommandSpec parsedBy(CommandParser reader) {
-    return new CommandSpec(form, flags, level, keyFinder, implementation, Optional.of(reader));
+    return new CommandSpec(
+        form, flags, level, replay, keyFinder, implementation, Optional.of(reader));
   }
 
   /** A command that only nodes send. None makes the data grow for long. */
@@ -98,17 +101,26 @@ public record CommandSpec(
   public CommandSpec with(CommandFlag first, CommandFlag... others) {
     Set<CommandFlag> all = EnumSet.of(first, others);
     all.addAll(flags);
-    return new CommandSpec(form, Set.copyOf(all), level, keyFinder, implementation, parser);
+    return new CommandSpec(form, Set.copyOf(all), level, replay, keyFinder, implementation, parser);
   }
 
   /** This entry for a command that exists only from feature level {@code first}. */
   public CommandSpec since(int first) {
-    return new CommandSpec(form, flags, first, keyFinder, implementation, parser);
+    return new CommandSpec(form, flags, first, replay, keyFinder, implementation, parser);
   }
 
   /** This entry for a command whose keys do not all have fixed positions. */
   public CommandSpec withKeys(UnaryOperator<List<Bytes>> finder) {
-    return new CommandSpec(form, flags, level, finder, implementation, parser);
+    return new CommandSpec(form, flags, level, replay, finder, implementation, parser);
+  }
+
+  /** This entry for a write that is not simply replayed whole. */
+  public CommandSpec replayed(Replay how) {
+    return new CommandSpec(form, flags, level, how, keyFinder, implementation, parser);
+  }
+
+  public boolean has(CommandFlag flag) {
+    return flags.contains(flag);
   }
 
   /** Checks {@code arguments}, and returns the command for the receiving node to send. */
@@ -124,22 +136,15 @@ public record CommandSpec(
     RedisSyntax.check(form, arguments);
     Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
     return new GenericCommand(
-        invocation, keyFinder.apply(arguments), onlyReads(arguments) ? Set.of() : flags);
+        invocation, keyFinder.apply(arguments), onlyReads(arguments) ? flagsAsRead() : flags);
+  }
+
+  private Set<CommandFlag> flagsAsRead() {
+    return has(CommandFlag.UNDECLARED_KEYS) ? Set.of(CommandFlag.UNDECLARED_KEYS) : Set.of();
   }
 
   private boolean onlyReads(List<Bytes> arguments) {
-    return flags.contains(CommandFlag.OPTIONAL_DESTINATION)
-        && keyFinder.apply(arguments).size() == 1;
-  }
-
-  /** Whether this write, with {@code arguments}, is accepted while disks are full. */
-  boolean isAllowedWhenFull(List<Bytes> arguments) {
-    if (parser.isEmpty()) {
-      return flags.contains(CommandFlag.ALLOWED_WHEN_FULL) || onlyReads(arguments);
-    }
-    // GETEX without options is parsed to a read.
-    return !(parser.get().parse(arguments) instanceof RedisWrite write)
-        || RedisWriteCodec.removes(RedisWriteCodec.encode(write));
+    return has(CommandFlag.OPTIONAL_DESTINATION) && keyFinder.apply(arguments).size() == 1;
   }
 
   private static List<Bytes> positionalKeys(CommandSignature form, List<Bytes> arguments) {

@@ -1,6 +1,9 @@
 package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Draining;
@@ -16,9 +19,11 @@ final class FullDiskScript {
   /** The limit on the total argument size of the writes that add data. */
   static final long BYTES_MAX = 256 << 10;
 
-  private static final Set<String> TAKING =
+  /** The commands whose flags did not count in the scripts of levels 6 and 7. Frozen. */
+  private static final Set<String> FORMERLY_IGNORED =
       Set.of(
-          "lpop rpop lmpop lmove rpoplpush lrem zrem zpopmin zpopmax zmpop xreadgroup xack"
+          ("getset hincrbyfloat blpop brpop blmpop blmove brpoplpush bzpopmin bzpopmax bzmpop"
+                  + " xclaim xautoclaim")
               .split(" "));
 
   private final CommandContext context;
@@ -31,13 +36,19 @@ final class FullDiskScript {
 
   /** Whether the script may go on with this write. */
   boolean admits(CommandSpec spec, List<Bytes> arguments) {
-    if (spec.isAllowedWhenFull(arguments)) {
+    RedisCommand call = spec.parse(arguments);
+    // GETEX without options is parsed to a read. A flush has its flags only in the table.
+    if (!call.writes()
+        || call.has(CommandFlag.ALLOWED_WHEN_FULL)
+        || spec.has(CommandFlag.ALLOWED_WHEN_FULL)) {
       return true;
     }
     String name = spec.form().name();
     bytes += arguments.stream().mapToLong(Bytes::length).sum();
     return bytes <= BYTES_MAX
-        && (tookJob ? Draining.records(name) : name.equals("set") && renews(arguments));
+        && (tookJob
+            ? call.has(CommandFlag.STORES_ARGUMENTS) && counts(spec)
+            : name.equals("set") && renews(arguments));
   }
 
   private boolean renews(List<Bytes> set) {
@@ -52,14 +63,11 @@ final class FullDiskScript {
 
   /** Notes the reply to a write that it has admitted. */
   void note(CommandSpec spec, List<Bytes> arguments, RedisReply reply) {
-    tookJob |=
-        TAKING.contains(spec.form().name()) && isSomething(reply) && !Draining.repeats(arguments);
+    tookJob = tookJob || counts(spec) && Draining.jobs(spec.parse(arguments), reply).isPresent();
   }
 
-  private static boolean isSomething(RedisReply reply) {
-    return reply instanceof RedisReply.Bulk
-        || reply instanceof RedisReply.Number count && count.number() > 0
-        || reply instanceof RedisReply.Array array && !array.replies().isEmpty()
-        || reply instanceof RedisReply.Shaped shaped && !shaped.replies().isEmpty();
+  private boolean counts(CommandSpec spec) {
+    return Feature.WORKER_SCRIPTS.isEnabledAt(context.level())
+        || !FORMERLY_IGNORED.contains(spec.form().name());
   }
 }

@@ -1,10 +1,12 @@
 package io.raftwood.redis.machine.geo;
 
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.OPTIONAL_DESTINATION;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.FoundObject;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SortedSetWrite;
@@ -26,7 +28,7 @@ import java.util.function.Function;
 public final class GeoCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.write("geoadd", -5, GeoCommands::add),
+          CommandSpec.write("geoadd", -5, GeoCommands::add).with(FILLS_QUEUE),
           CommandSpec.read("geopos", -2, GeoCommands::positions),
           CommandSpec.read("geohash", -2, GeoCommands::hashes),
           CommandSpec.read("geodist", -4, GeoCommands::distance),
@@ -35,8 +37,9 @@ public final class GeoCommands {
               -7,
               (context, arguments) -> search(context, arguments, Optional.empty())),
           CommandSpec.of(
-              new CommandSignature("geosearchstore", -8, true, 1, 2, 1),
-              (context, arguments) -> search(context, arguments, Optional.of(arguments.key()))),
+                  new CommandSignature("geosearchstore", -8, true, 1, 2, 1),
+                  (context, arguments) -> search(context, arguments, Optional.of(arguments.key())))
+              .with(FILLS_QUEUE),
           storingRadius("georadius", 6, false),
           storingRadius("georadiusbymember", 5, true),
           CommandSpec.read("georadius_ro", -6, radius(false, false)),
@@ -48,7 +51,7 @@ public final class GeoCommands {
 
   private static CommandSpec storingRadius(String name, int firstOption, boolean byMember) {
     return CommandSpec.write(name, -firstOption, radius(byMember, true))
-        .with(CommandFlag.OPTIONAL_DESTINATION)
+        .with(OPTIONAL_DESTINATION, FILLS_QUEUE)
         .withKeys(arguments -> radiusKeys(arguments, firstOption));
   }
 

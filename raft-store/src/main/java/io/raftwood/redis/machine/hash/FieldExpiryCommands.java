@@ -4,6 +4,7 @@ import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.CommandFlag.LONG_REPLY;
 import static io.raftwood.redis.CommandFlag.NUMBER_PER_ARGUMENT;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
@@ -19,6 +20,7 @@ import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +40,15 @@ public final class FieldExpiryCommands {
               times("hexpiretime", false, 1000),
               times("hpexpiretime", false, 1),
               CommandSpec.write("hpersist", -5, FieldExpiryCommands::persist)
-                  .with(NUMBER_PER_ARGUMENT),
+                  .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS),
               CommandSpec.write("hgetex", -5, FieldExpiryCommands::getAndExpire)
-                  .with(RETURNS_DATA, LONG_REPLY),
+                  .with(RETURNS_DATA, LONG_REPLY, STORES_ARGUMENTS)
+                  .replayed(Replay.TIMED),
               CommandSpec.write("hgetdel", -5, FieldExpiryCommands::getAndDelete)
                   .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL),
-              CommandSpec.write("hsetex", -6, FieldExpiryCommands::set))
+              CommandSpec.write("hsetex", -6, FieldExpiryCommands::set)
+                  .with(STORES_ARGUMENTS)
+                  .replayed(Replay.TIMED))
           .map(spec -> spec.since(Feature.FIELD_EXPIRY.level()))
           .toList();
 
@@ -53,7 +58,8 @@ public final class FieldExpiryCommands {
 
   private static CommandSpec expire(String name, String unit) {
     return CommandSpec.write(name, -6, (context, arguments) -> expire(context, arguments, unit))
-        .with(NUMBER_PER_ARGUMENT);
+        .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS)
+        .replayed(Replay.TIMED);
   }
 
   private static RedisReply expire(CommandContext context, Arguments arguments, String unit) {

@@ -1,5 +1,7 @@
 package io.raftwood.redis.machine.key;
 
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
@@ -22,10 +24,11 @@ public final class DatabaseCommands {
 
   /** Logged as a generic command only between two databases; see {@link #parseCopy}. */
   private static final CommandSpec COPY =
-      CommandSpec.of(new CommandSignature("copy", -3, true, 1, 2, 1), DatabaseCommands::copy);
+      CommandSpec.of(new CommandSignature("copy", -3, true, 1, 2, 1), DatabaseCommands::copy)
+          .with(FILLS_QUEUE);
 
   public static final List<CommandSpec> ALL =
-      List.of(COPY, CommandSpec.write("move", 3, DatabaseCommands::move));
+      List.of(COPY, CommandSpec.write("move", 3, DatabaseCommands::move).with(FILLS_QUEUE));
 
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);

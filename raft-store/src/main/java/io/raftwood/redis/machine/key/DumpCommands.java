@@ -1,5 +1,9 @@
 package io.raftwood.redis.machine.key;
 
+import static io.raftwood.redis.CommandFlag.DUMP_PAYLOAD;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.NO_SCRIPT;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
@@ -17,7 +21,6 @@ import io.raftwood.kv.object.StreamArchive;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.command.AbortedException;
@@ -31,6 +34,7 @@ import io.raftwood.redis.rdb.RdbElement;
 import io.raftwood.redis.rdb.RdbKey;
 import io.raftwood.redis.rdb.RestoredValue;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Replay;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +67,8 @@ public final class DumpCommands {
 
   private static CommandSpec restoring(String name) {
     return CommandSpec.write(name, -4, DumpCommands::restore)
-        .with(CommandFlag.NO_SCRIPT, CommandFlag.DUMP_PAYLOAD)
+        .with(NO_SCRIPT, DUMP_PAYLOAD, FILLS_QUEUE)
+        .replayed(Replay.TIMED)
         .since(Feature.DUMPS.level());
   }
 

@@ -1,5 +1,9 @@
 package io.raftwood.redis.machine.key;
 
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.OPTIONAL_DESTINATION;
+import static io.raftwood.redis.CommandFlag.UNDECLARED_KEYS;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
@@ -9,7 +13,6 @@ import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredList;
 import io.raftwood.kv.object.StoredObject;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
 import io.raftwood.redis.RedisDoubles;
@@ -37,10 +40,11 @@ public final class SortCommand {
       List.of(
           CommandSpec.write(
                   "sort", -2, (context, arguments) -> new SortCommand(context).run(arguments))
-              .with(CommandFlag.OPTIONAL_DESTINATION)
+              .with(OPTIONAL_DESTINATION, UNDECLARED_KEYS, FILLS_QUEUE)
               .withKeys(SortCommand::keys),
           CommandSpec.read(
-              "sort_ro", -2, (context, arguments) -> new SortCommand(context).run(arguments)));
+                  "sort_ro", -2, (context, arguments) -> new SortCommand(context).run(arguments))
+              .with(UNDECLARED_KEYS));
 
   private static final Set<ObjectType> SORTABLE =
       Set.of(ObjectType.LIST, ObjectType.SET, ObjectType.SORTED_SET);

@@ -2,6 +2,9 @@ package io.raftwood.redis.machine.list;
 
 import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
+import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
@@ -9,7 +12,6 @@ import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.StoredList;
 import io.raftwood.level.LevelLimits;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
@@ -34,13 +36,14 @@ public final class ListEdits {
           CommandSpec.write(
               "lset", 4, (context, arguments) -> new ListEdits(context).set(arguments)),
           CommandSpec.write(
-              "linsert", 5, (context, arguments) -> new ListEdits(context).insert(arguments)),
+                  "linsert", 5, (context, arguments) -> new ListEdits(context).insert(arguments))
+              .with(FILLS_QUEUE),
           CommandSpec.write(
                   "lrem", 4, (context, arguments) -> new ListEdits(context).remove(arguments))
-              .with(CommandFlag.ALLOWED_WHEN_FULL),
+              .with(ALLOWED_WHEN_FULL, TAKES_JOBS),
           CommandSpec.write(
                   "ltrim", 4, (context, arguments) -> new ListEdits(context).trim(arguments))
-              .with(CommandFlag.ALLOWED_WHEN_FULL));
+              .with(ALLOWED_WHEN_FULL));
 
   /** A search keeps up to so many bytes of the elements that it passes, in case they are moved. */
   private static final int PASSED_BYTES_MAX = 8 << 20;

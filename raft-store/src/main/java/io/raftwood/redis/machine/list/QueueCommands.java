@@ -2,6 +2,13 @@ package io.raftwood.redis.machine.list;
 
 import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
+import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.ENQUEUES;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.LONG_REPLY;
+import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
@@ -9,7 +16,6 @@ import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.StoredList;
 import io.raftwood.raft.TestFault;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -19,6 +25,7 @@ import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.Replay;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,8 +33,8 @@ import java.util.Optional;
 public final class QueueCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          pushing("lpush", LEFT, true),
-          pushing("rpush", RIGHT, true),
+          pushing("lpush", LEFT, true).with(STORES_ARGUMENTS, ENQUEUES),
+          pushing("rpush", RIGHT, true).with(STORES_ARGUMENTS, ENQUEUES),
           pushing("lpushx", LEFT, false),
           pushing("rpushx", RIGHT, false),
           popping(
@@ -42,14 +49,16 @@ public final class QueueCommands {
                   arguments ->
                       ListArguments.Pop.read(new Arguments("lmpop", arguments, () -> 0)).keys()),
           popping(
-              CommandSpec.of(
-                  new CommandSignature("lmove", 5, true, 1, 2, 1), QueueCommands::lmove)),
+              CommandSpec.of(new CommandSignature("lmove", 5, true, 1, 2, 1), QueueCommands::lmove)
+                  .with(FILLS_QUEUE)),
           popping(
               CommandSpec.of(
-                  new CommandSignature("rpoplpush", 3, true, 1, 2, 1),
-                  (context, arguments) ->
-                      reply(
-                          move(context.stored(), arguments.key(), arguments.key(), RIGHT, LEFT)))));
+                      new CommandSignature("rpoplpush", 3, true, 1, 2, 1),
+                      (context, arguments) ->
+                          reply(
+                              move(
+                                  context.stored(), arguments.key(), arguments.key(), RIGHT, LEFT)))
+                  .with(FILLS_QUEUE)));
 
   private QueueCommands() {}
 
@@ -64,6 +73,8 @@ public final class QueueCommands {
               pushes &= !context.hasDefect(TestFault.DROP_ELEMENT);
               return new RedisReply.Number(pushes ? push(list, end, arguments.rest()) : 0);
             })
+        .with(FILLS_QUEUE)
+        .replayed(Replay.ELEMENTS_OF_KEY)
         .withKeys(
             rest -> {
               ListArguments.elements(rest.subList(2, rest.size()));
@@ -73,8 +84,7 @@ public final class QueueCommands {
 
   /** Workers can drain their queues while disks are full, also into lists of jobs in progress. */
   public static CommandSpec popping(CommandSpec spec) {
-    return spec.with(
-        CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.RETURNS_DATA, CommandFlag.LONG_REPLY);
+    return spec.with(ALLOWED_WHEN_FULL, RETURNS_DATA, LONG_REPLY, TAKES_JOBS);
   }
 
   private static long push(StoredList list, ListEnd end, List<Bytes> values) {

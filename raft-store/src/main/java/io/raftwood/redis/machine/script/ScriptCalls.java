@@ -62,7 +62,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     if (!spec.form().takes(arguments.size())) {
       return RedisReply.Error.of("Wrong number of args calling Redis command from script");
     }
-    if (spec.flags().contains(CommandFlag.NO_SCRIPT) || spec.level() > context.level()) {
+    if (spec.has(CommandFlag.NO_SCRIPT) || spec.level() > context.level()) {
       return NOT_ALLOWED;
     }
     if (spec.form().writes() && !mayWrite) {
@@ -89,8 +89,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
   private Optional<CommandSpec> find(String name, List<Bytes> arguments) {
     return context
         .find(name, arguments)
-        .filter(
-            spec -> spec.level() <= context.level() || spec.flags().contains(CommandFlag.ALL_KEYS))
+        .filter(spec -> spec.level() <= context.level() || spec.has(CommandFlag.ALL_KEYS))
         .or(() -> Optional.ofNullable(OF_CONNECTION.get(name)));
   }
 

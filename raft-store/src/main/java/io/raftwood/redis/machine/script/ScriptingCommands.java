@@ -24,6 +24,7 @@ import io.raftwood.redis.script.ScriptCache;
 import io.raftwood.redis.script.ScriptRun;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.Replay;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -77,8 +78,8 @@ public final class ScriptingCommands {
                 new CommandSignature(name, -3, writes, 0, 0, 0, 2),
                 (context, arguments) -> evaluate(context, arguments, writes, bySha))
             .withKeys(arguments -> keys(arguments, bySha))
-            .with(CommandFlag.SCRIPT, CommandFlag.NO_SCRIPT);
-    return writes ? spec.with(CommandFlag.RETURNS_DATA) : spec;
+            .with(CommandFlag.SCRIPT, CommandFlag.NO_SCRIPT, CommandFlag.UNDECLARED_KEYS);
+    return writes ? spec.with(CommandFlag.RETURNS_DATA).replayed(Replay.TIMED) : spec;
   }
 
   private static CommandSpec inAllGroups(

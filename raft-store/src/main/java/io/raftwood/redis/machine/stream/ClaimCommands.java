@@ -1,8 +1,10 @@
 package io.raftwood.redis.machine.stream;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.CURSOR_FIRST;
 import static io.raftwood.redis.CommandFlag.LONG_REPLY;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
@@ -28,9 +30,9 @@ public final class ClaimCommands {
   public static final List<CommandSpec> ALL =
       List.of(
           CommandSpec.write("xclaim", -6, ClaimCommands::claim)
-              .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL),
+              .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL, TAKES_JOBS),
           CommandSpec.write("xautoclaim", -6, ClaimCommands::claimIdle)
-              .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL));
+              .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL, TAKES_JOBS, CURSOR_FIRST));
 
   private static final long DEFAULT_COUNT = 100;
   private static final long COUNT_MAX = Long.MAX_VALUE / 16;

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine.stream;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 import static io.raftwood.redis.machine.stream.StreamReplies.array;
 import static io.raftwood.redis.machine.stream.StreamReplies.number;
 import static io.raftwood.redis.machine.stream.StreamReplies.text;
@@ -14,6 +15,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Replay;
 import io.raftwood.redis.syntax.StreamArguments;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,9 @@ import java.util.function.Predicate;
 public final class PendingCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.write("xack", -4, PendingCommands::acknowledge).with(ALLOWED_WHEN_FULL),
+          CommandSpec.write("xack", -4, PendingCommands::acknowledge)
+              .with(ALLOWED_WHEN_FULL, TAKES_JOBS)
+              .replayed(Replay.ELEMENTS_OF_GROUP),
           CommandSpec.read("xpending", -3, PendingCommands::pending));
 
   private PendingCommands() {}

@@ -1,6 +1,9 @@
 package io.raftwood.redis.machine.stream;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.ENQUEUES;
+import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 import static io.raftwood.redis.machine.stream.StreamReplies.number;
 
 import io.raftwood.bytes.Bytes;
@@ -18,6 +21,7 @@ import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.RefusedException;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Replay;
 import io.raftwood.redis.syntax.StreamArguments;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +32,11 @@ import java.util.OptionalLong;
 public final class StreamCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.write("xadd", -5, StreamCommands::add),
-          CommandSpec.write("xdel", -3, StreamCommands::delete).with(ALLOWED_WHEN_FULL),
+          CommandSpec.write("xadd", -5, StreamCommands::add)
+              .with(STORES_ARGUMENTS, ENQUEUES, FILLS_QUEUE),
+          CommandSpec.write("xdel", -3, StreamCommands::delete)
+              .replayed(Replay.ELEMENTS_OF_KEY)
+              .with(ALLOWED_WHEN_FULL),
           CommandSpec.write("xtrim", -4, StreamCommands::trim).with(ALLOWED_WHEN_FULL),
           CommandSpec.write("xsetid", -3, StreamCommands::setId),
           CommandSpec.read("xlen", 2, StreamCommands::length),

@@ -1,8 +1,10 @@
 package io.raftwood.redis.machine.stream;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.BLOCKING;
 import static io.raftwood.redis.CommandFlag.LONG_REPLY;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
@@ -15,7 +17,6 @@ import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
-import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -32,13 +33,13 @@ import java.util.Optional;
  * instead of being refused. For one command.
  */
 public final class StreamReadCommands {
-  public static final CommandSpec XREAD = reading("xread", -4, false).with(CommandFlag.BLOCKING);
+  public static final CommandSpec XREAD = reading("xread", -4, false).with(BLOCKING);
 
   public static final List<CommandSpec> ALL =
       List.of(
           XREAD,
           reading("xreadgroup", -7, true)
-              .with(CommandFlag.BLOCKING, RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL));
+              .with(BLOCKING, RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL, TAKES_JOBS));
 
   private final CommandContext context;
   private final StreamRead read;

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine.string;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
+import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.FoundKey;
@@ -39,7 +40,7 @@ public final class ConditionalCommands {
 
   /** {@code SET} if it {@link #hasCondition}. */
   public static final CommandSpec SET =
-      CommandSpec.write("set", -3, ConditionalCommands::set).with(RETURNS_DATA);
+      CommandSpec.write("set", -3, ConditionalCommands::set).with(RETURNS_DATA, STORES_ARGUMENTS);
 
   private static final Set<String> CONDITIONS = Set.of("ifeq", "ifne", "ifdeq", "ifdne");
   private static final Set<String> EXPIRIES = Set.of("ex", "px", "exat", "pxat");

@@ -9,6 +9,7 @@ import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.Replay;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ import java.util.Optional;
 public final class HyperLogLogCommands {
   public static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.write("pfadd", -2, HyperLogLogCommands::add),
+          CommandSpec.write("pfadd", -2, HyperLogLogCommands::add).replayed(Replay.ELEMENTS_OF_KEY),
           CommandSpec.of(
               new CommandSignature("pfcount", -2, false, 1, -1, 1), HyperLogLogCommands::count),
           CommandSpec.of(
