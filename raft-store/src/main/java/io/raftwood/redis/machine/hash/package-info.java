@@ -1,2 +1,2 @@
-/** The commands on hash fields that expire. Older hash commands share their code with sets. */
+/** The commands that set hash fields, and those on their expiries. */
 package io.raftwood.redis.machine.hash;

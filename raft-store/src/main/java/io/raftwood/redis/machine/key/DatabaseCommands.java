@@ -13,6 +13,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.StoredName;
 import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;

@@ -1,102 +1,27 @@
 package io.raftwood.redis.machine.set;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.DecimalText;
-import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.ObjectWrite.PopMembers;
-import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
-import io.raftwood.redis.RedisWrite.Pair;
 import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.machine.command.WorkLimit;
-import java.math.BigDecimal;
+import io.raftwood.redis.machine.hash.HashWrites;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Applies one {@link ObjectWrite}. */
-public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply> {
+public final class ObjectWriter extends HashWrites {
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
-  private static final FoundObject.Field ZERO = new FoundObject.Field(Bytes.utf8("0"), 0);
 
-  @Override
-  public RedisReply setFields(ObjectWrite.SetFields command) {
-    StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    boolean onlyNew = command.reply() == FieldReply.IF_ABSENT;
-    if (onlyNew && hash.found().filter(found -> hasAny(found, command.fields())).isPresent()) {
-      return NO;
-    }
-    if (hash.found().isEmpty()) {
-      hash.begin(ObjectType.HASH);
-    }
-    long added = 0;
-    for (Pair field : command.fields()) {
-      added += hash.put(field.key(), field.value()) ? 1 : 0;
-    }
-    hash.save(EventName.HSET);
-    return command.reply() == FieldReply.STATUS ? RedisReply.OK : new RedisReply.Number(added);
-  }
-
-  private static boolean hasAny(FoundObject hash, List<Pair> fields) {
-    return fields.stream().anyMatch(field -> hash.has(field.key()));
-  }
-
-  @Override
-  public RedisReply incrementField(ObjectWrite.IncrementField command) {
-    StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    FoundObject.Field old = counter(hash, command.field());
-    OptionalLong number = RedisNumbers.whole(old.value());
-    if (number.isEmpty()) {
-      return RedisReply.Error.of("hash value is not an integer");
-    }
-    long sum = number.getAsLong() + command.delta();
-    if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
-      return RedisErrors.OVERFLOW;
-    }
-    putField(hash, command.field(), DecimalText.format(sum), old.expiryMillis(), EventName.HINCRBY);
-    return new RedisReply.Number(sum);
-  }
-
-  @Override
-  public RedisReply incrementFieldDecimal(ObjectWrite.IncrementFieldDecimal command) {
-    StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    FoundObject.Field old = counter(hash, command.field());
-    Optional<BigDecimal> number = StrictNumbers.decimal(old.value());
-    if (number.isEmpty()) {
-      return RedisReply.Error.of("hash value is not a float");
-    }
-    BigDecimal sum = number.get().add(StrictNumbers.decimal(command.delta()).orElseThrow());
-    if (!StrictNumbers.inRange(sum)) {
-      return RedisErrors.INFINITE;
-    }
-    Bytes text = StrictNumbers.format(sum);
-    putField(hash, command.field(), text, old.expiryMillis(), EventName.HINCRBYFLOAT);
-    return new RedisReply.Bulk(text);
-  }
-
-  /** The field to increment; an absent one counts as 0. */
-  private static FoundObject.Field counter(StoredObject hash, Bytes field) {
-    return hash.found().flatMap(found -> found.field(field)).orElse(ZERO);
-  }
-
-  private static void putField(
-      StoredObject hash, Bytes field, Bytes value, long expiryMillis, EventName event) {
-    if (hash.found().isEmpty()) {
-      hash.begin(ObjectType.HASH);
-    }
-    hash.put(field, value, expiryMillis);
-    hash.save(event);
+  public ObjectWriter(StoredNames names) {
+    super(names);
   }
 
   @Override
@@ -107,7 +32,7 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
           case SET -> EventName.SREM;
           default -> EventName.ZREM;
         };
-    return remove(names.object(command.key(), command.type()), command.elements(), event);
+    return remove(names().object(command.key(), command.type()), command.elements(), event);
   }
 
   private static RedisReply remove(StoredObject object, List<Bytes> elements, EventName event) {
@@ -125,7 +50,8 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
 
   @Override
   public RedisReply addMembers(ObjectWrite.AddMembers command) {
-    long added = add(names.made(command.key(), ObjectType.SET), command.members(), EventName.SADD);
+    long added =
+        add(names().made(command.key(), ObjectType.SET), command.members(), EventName.SADD);
     return new RedisReply.Number(added);
   }
 
@@ -142,12 +68,12 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
 
   @Override
   public RedisReply popMembers(PopMembers command) {
-    StoredObject set = names.object(command.key(), ObjectType.SET);
+    StoredObject set = names().object(command.key(), ObjectType.SET);
     boolean one = command.count() == PopMembers.ONE;
     List<Bytes> members =
         set
             .found()
-            .map(found -> new RandomElements(found, command.seed(), names.workLimit()))
+            .map(found -> new RandomElements(found, command.seed(), names().workLimit()))
             .map(random -> random.different(one ? 1 : command.count()))
             .orElse(List.of())
             .stream()
@@ -161,23 +87,23 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
     }
     return new RedisReply.Shaped(
         Shape.SET,
-        set.found().isEmpty() ? IntegerSets.sorted(names.context().level(), replies) : replies);
+        set.found().isEmpty() ? IntegerSets.sorted(names().context().level(), replies) : replies);
   }
 
   @Override
   public RedisReply moveMember(ObjectWrite.MoveMember command) {
-    StoredObject from = names.object(command.from(), ObjectType.SET);
+    StoredObject from = names().object(command.from(), ObjectType.SET);
     if (from.found().isEmpty()) {
       return NO;
     }
-    names.object(command.to(), ObjectType.SET);
+    names().object(command.to(), ObjectType.SET);
     if (!from.found().get().has(command.member())) {
       return NO;
     }
     if (!command.from().equals(command.to())) {
       List<Bytes> moved = List.of(command.member());
       remove(from, moved, EventName.SREM);
-      add(names.made(command.to(), ObjectType.SET), moved, EventName.SADD);
+      add(names().made(command.to(), ObjectType.SET), moved, EventName.SADD);
     }
     return YES;
   }
@@ -185,8 +111,8 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
   @Override
   public RedisReply storeSet(ObjectWrite.StoreSet command) {
     List<Bytes> members = new ArrayList<>();
-    WorkLimit workLimit = names.workLimit();
-    new SetAlgebra(names.found(), command.sets(), workLimit)
+    WorkLimit workLimit = names().workLimit();
+    new SetAlgebra(names().found(), command.sets(), workLimit)
         .forEach(
             command.operation(),
             member -> {
@@ -198,7 +124,7 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
       return LimitErrors.MEMBERS_STORED;
     }
     if (members.isEmpty()) {
-      names.clear(command.to());
+      names().clear(command.to());
       return NO;
     }
     EventName event =
@@ -207,7 +133,7 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
           case UNION -> EventName.SUNIONSTORE;
           case DIFFERENCE -> EventName.SDIFFSTORE;
         };
-    StoredObject to = new StoredObject(names.context(), command.to());
+    StoredObject to = new StoredObject(names().context(), command.to());
     to.replace(ObjectType.SET);
     return new RedisReply.Number(add(to, members, event));
   }

@@ -1,2 +1,2 @@
-/** Redis commands on sets and hashes, which share their rows. */
+/** Redis commands on sets, and the reads and removals that hashes share with them. */
 package io.raftwood.redis.machine.set;

@@ -1,2 +1,5 @@
-/** Redis commands that interpret a string: bitmaps, bit fields, HyperLogLogs and {@code LCS}. */
+/**
+ * Redis commands that write a string, or interpret it: bitmaps, bit fields, HyperLogLogs and {@code
+ * LCS}.
+ */
 package io.raftwood.redis.machine.string;

@@ -1,4 +1,4 @@
-package io.raftwood.redis.machine.key;
+package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
@@ -11,14 +11,12 @@ import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.machine.command.RefusedException;
-import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A key of any type (string, object or absent), for commands that do not depend on the type. */
-final class StoredName {
+public final class StoredName {
 
   private final ApplyContext context;
   private final Bytes name;
@@ -28,12 +26,12 @@ final class StoredName {
   /** The key's type at lookup, as in {@link KeyEvent#type}. */
   private final int type;
 
-  StoredName(ApplyContext context, Bytes name) {
+  public StoredName(ApplyContext context, Bytes name) {
     this(context, name, new StoredKey(context, name));
   }
 
   /** Skips the value, for a command that only tests or removes the key. */
-  static StoredName withoutValue(ApplyContext context, Bytes name) {
+  public static StoredName withoutValue(ApplyContext context, Bytes name) {
     return new StoredName(context, name, StoredKey.withoutValue(context, name));
   }
 
@@ -49,20 +47,20 @@ final class StoredName {
             .orElse(KeyEvent.STRING);
   }
 
-  boolean exists() {
+  public boolean exists() {
     return key.found().isPresent() || object.isPresent();
   }
 
-  boolean isObject() {
+  public boolean isObject() {
     return object.isPresent();
   }
 
-  StoredKey key() {
+  public StoredKey key() {
     return key;
   }
 
   /** The expiry in replicated time; 0 = never, or the key is absent. */
-  long expiryMillis() {
+  public long expiryMillis() {
     return object
         .flatMap(StoredObject::found)
         .map(FoundObject::expiryMillis)
@@ -70,7 +68,7 @@ final class StoredName {
   }
 
   /** Sets the expiry. The key must exist. */
-  void expireAt(long expiryMillis) {
+  public void expireAt(long expiryMillis) {
     if (object.isPresent()) {
       object.get().expireAt(expiryMillis);
       object.get().save();
@@ -81,7 +79,7 @@ final class StoredName {
   }
 
   /** Removes the key, and reports {@code event} if it existed. */
-  void remove(EventName event) {
+  public void remove(EventName event) {
     if (exists()) {
       remove();
       report(event, context, name);
@@ -91,19 +89,19 @@ final class StoredName {
   }
 
   /** Removes the key without reporting an event. */
-  void remove() {
+  public void remove() {
     PoppedKeys.forget(context, name);
     key.remove();
     object.ifPresent(StoredObject::drop);
   }
 
   /** Reports {@code event} of {@code other}, which has the same type, in {@code database}. */
-  void report(EventName event, ApplyContext database, Bytes other) {
+  public void report(EventName event, ApplyContext database, Bytes other) {
     database.changes().event(event, type, other);
   }
 
   /** Renames the key, which must exist, overwriting {@code to}. */
-  void rename(Bytes to) {
+  public void rename(Bytes to) {
     if (object.isPresent()) {
       object.get().rename(to);
     } else {
@@ -115,7 +113,7 @@ final class StoredName {
   }
 
   /** Copies the key, which must exist, with its expiry into the database of {@code into}. */
-  void copy(ApplyContext into, Bytes to) {
+  public void copy(ApplyContext into, Bytes to) {
     Optional<FoundObject> found = object.flatMap(StoredObject::found);
     if (found.isPresent() && found.get().type().isSequence()) {
       copyRows(found.get(), new StoredObject(into, to));
