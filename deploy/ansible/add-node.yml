@@ -12,6 +12,21 @@
       gather_subset: ["!all", "min"]
   any_errors_fatal: true
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+      vars:
+        raftwood_playbook_options:
+          grow: {type: bool}
+          grow_force: {type: bool}
+          grow_groups: {type: int}
+
+    - name: Check how the cluster was deployed
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: misread.yml
+
     - name: Check that the name is in the inventory
       ansible.builtin.assert:
         that: (node | default('')).split(',') is subset(groups['raftwood'])
@@ -80,19 +95,19 @@
       environment: "{{ raftwood_environment }}"
       changed_when: true
       run_once: true
-      when: not grow | default(false) | bool
+      when: not grow | default(false) | raftwood_bool
 
     - name: Split the data groups and spread them by size
       ansible.builtin.command:
         argv: >-
           {{ [raftwood_program, 'admin', 'grow', '--wait', '-e', raftwood_endpoints]
           + (['--groups', grow_groups | string] if grow_groups is defined else [])
-          + (['--force'] if grow_force | default(false) | bool else []) }}
+          + (['--force'] if grow_force | default(false) | raftwood_bool else []) }}
       environment: "{{ raftwood_environment }}"
       register: growth
       changed_when: "'no splits or moves are planned' not in growth.stdout"
       run_once: true
-      when: grow | default(false) | bool
+      when: grow | default(false) | raftwood_bool
 
     - name: Wait until all replicas have caught up
       ansible.builtin.include_role:

@@ -13,6 +13,15 @@
       {{ backup_directory | default('/var/backups/raftwood') }}/{{ raftwood_cluster_name | default('raftwood') }}-{{
       backup_moment }}.backup
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+      vars:
+        raftwood_playbook_options:
+          backup_keep: {type: int, minimum: 1}
+          backup_rate: {type: float}
+
     - name: Note the moment
       ansible.builtin.set_fact:
         backup_moment: "{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"

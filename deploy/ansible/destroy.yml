@@ -11,7 +11,7 @@
   tasks:
     - name: Check the name
       ansible.builtin.assert:
-        that: destroy_name == raftwood_cluster_name | default('raftwood')
+        that: destroy_name | string == raftwood_cluster_name | default('raftwood') | string
         fail_msg: "That is not the cluster's name ({{ raftwood_cluster_name | default('raftwood') }}). Nothing was changed."
         quiet: true
 

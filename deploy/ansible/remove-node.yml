@@ -10,6 +10,14 @@
       gather_subset: ["!all", "min"]
   any_errors_fatal: true
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+      vars:
+        raftwood_playbook_options:
+          node_confirmed: {type: bool}
+
     - name: Check that the name is in the inventory and others are left
       ansible.builtin.assert:
         that:
@@ -22,14 +30,14 @@
       ansible.builtin.pause:
         prompt: "{{ node }} will leave the cluster and its data be moved aside. Type its name"
       register: remove_answer
-      when: not node_confirmed | default(false) | bool
+      when: not node_confirmed | default(false) | raftwood_bool
 
     - name: Check the answer
       ansible.builtin.assert:
         that: remove_answer.user_input == node
         fail_msg: Nothing was changed.
         quiet: true
-      when: not node_confirmed | default(false) | bool
+      when: not node_confirmed | default(false) | raftwood_bool
 
     - name: Wait until this node is ready
       ansible.builtin.include_role:
@@ -61,7 +69,7 @@
       loop:
         - drain
         - remove
-      when: name in raftwood_members
+      when: name | string in raftwood_members
       vars:
         name: "{{ hostvars[node].raftwood_node_name | default(node) }}"
 

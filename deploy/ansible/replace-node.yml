@@ -10,6 +10,19 @@
       gather_subset: ["!all", "min"]
   any_errors_fatal: true
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+      vars:
+        raftwood_playbook_options:
+          replace_confirmed: {type: bool}
+
+    - name: Check how the cluster was deployed
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: misread.yml
+
     - name: Check that the name is in the inventory and others are left
       ansible.builtin.assert:
         that:
@@ -40,7 +53,7 @@
       ansible.builtin.pause:
         prompt: "{{ replace }} has data of a node. Type its name to have it moved aside and the node made anew"
       register: replace_answer
-      when: replace_old.stat.exists and not replace_confirmed | default(false) | bool
+      when: replace_old.stat.exists and not replace_confirmed | default(false) | raftwood_bool
 
     - name: Check the answer
       ansible.builtin.assert:

@@ -11,10 +11,18 @@
       prompt: Everything in the backup goes into this cluster, which must be empty. Type the cluster's name
       private: false
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+      vars:
+        raftwood_playbook_options:
+          backup_from: {type: str, choices: [host, controller]}
+
     - name: Check the name
       ansible.builtin.assert:
         that:
-          - restore_name == raftwood_cluster_name | default('raftwood')
+          - restore_name | string == raftwood_cluster_name | default('raftwood') | string
           - backup is defined
         fail_msg: That is not the cluster's name, or -e backup=FILE is missing. Nothing was changed.
         quiet: true

@@ -18,12 +18,16 @@
         name: raftwood
         tasks_from: preflight.yml
         public: true
+      vars:
+        raftwood_playbook_options:
+          raftwood_repair: {type: bool}
+          raftwood_raise_level: {type: bool}
 
     - name: Check that every node is ready
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: others-ready.yml
-      when: not raftwood_repair | default(false) | bool
+      when: not raftwood_repair | default(false) | raftwood_bool
 
     - name: Bring the release
       ansible.builtin.include_role:
@@ -44,7 +48,7 @@
       ansible.builtin.set_fact:
         raftwood_leads: >-
           {{ -1 if raftwood_running == '' else
-          (raftwood_status.stdout | from_json).replicas | selectattr('node', 'equalto', raftwood_node_name)
+          (raftwood_status.stdout | from_json).replicas | selectattr('node', 'equalto', raftwood_node_name | string)
           | map(attribute='role') | map('lower') | select('equalto', 'leader') | list | length }}
 
     - name: Put the nodes in order, leaders last
@@ -117,7 +121,7 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: level.yml
-      when: "'admin level' in raftwood_levels.stdout and raftwood_raise_level | default(true) | bool"
+      when: "'admin level' in raftwood_levels.stdout and raftwood_raise_level | default(true) | raftwood_bool"
       run_once: true
 
 - name: Tidy up

@@ -11,6 +11,11 @@
   max_fail_percentage: 0
   any_errors_fatal: true
   tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+
     - name: Wait until the node is ready
       ansible.builtin.include_role:
         name: raftwood
@@ -19,8 +24,8 @@
 
     - name: Check that the cluster has certificates
       ansible.builtin.assert:
-        that: raftwood_tls
-        fail_msg: raftwood_tls is off, so there is nothing to renew.
+        that: raftwood_has_tls and raftwood_config_found.tls is defined
+        fail_msg: raftwood_tls is off or the node has no certificate, so there is nothing to renew.
         quiet: true
 
     - name: Make a new key and certificate

@@ -216,6 +216,14 @@ import json, sys
 print(sorted({(replica["group"], replica["term"]) for replica in json.load(sys.stdin)["replicas"]}))'
 }
 
+# is_told_the_steps PLAYBOOK ARGUMENT...
+is_told_the_steps() {
+  ! play "$@" || fail "$1.yml did not refuse"
+  grep -q 'From plain to TLS' "$work/play.log" || { tail -n 60 "$work/play.log" >&2 && fail "$1.yml names no steps"; }
+  ! grep -q 'changed=[1-9]' "$work/play.log" || fail "$1.yml changed a host"
+  say "$1.yml refused, and named the steps"
+}
+
 # A plain cluster that serves gets what a new one has from the start. Its clients go on all the while.
 check_tls() {
   local host
@@ -223,13 +231,19 @@ check_tls() {
   for host in n1 n2 n3; do
     on "$host" 'systemctl stop raftwood; rm -rf /etc/raftwood; find /var/lib/raftwood -mindepth 1 -delete'
   done
-  secure=no
-  write_inventory
+  use_ini raftwood_insecure=true
   must_play site
   speak plain
   start_load
-  extra=$'    raftwood_tls: true\n'
-  write_inventory
+  # Playbooks up to 1.1.0 made the same cluster of this inventory.
+  use_ini raftwood_insecure=false
+  is_told_the_steps site
+  is_told_the_steps enable-tls
+  is_told_the_steps rolling-upgrade
+  is_told_the_steps replace-node -e replace=n3 -e replace_confirmed=yes
+  must_play backup -e backup_keep=2 -e raftwood_ready_seconds=180
+
+  use_ini raftwood_insecure=true raftwood_tls=true
   must_play enable-tls
   end_load || fail "the load saw failures"
   for host in n1 n2 n3; do
@@ -248,9 +262,11 @@ check_tls() {
   terms | diff "$work/terms" - || fail "a leader was deposed"
   say "all certificates were replaced, and every leader still leads"
 
-  secure=yes extra=
-  write_inventory
+  use_ini raftwood_insecure=true raftwood_tls=true raftwood_auth=true
   must_play site
+  use_ini
+  must_play site
+  use_ini raftwood_insecure=false
   must_play site
   [[ $(grep -c 'changed=0 ' "$work/play.log") = 3 ]] || fail "the second run changed something"
   speak tls
@@ -269,6 +285,7 @@ check_backup() {
   [[ -s $file ]] || fail "no backup was fetched"
   must_play destroy -e destroy_name=lab
   must_play site
+  [[ $secure = no ]] || no_stranger
   must_play restore -e backup="$file" -e backup_from=controller -e restore_name=lab
   after=$(on n1 "$credentials" raftwood export - -e "$(endpoints)" | sort | sha256sum)
   [[ $before = "$after" ]] || fail "what was restored differs"

@@ -4,7 +4,7 @@
 
 hosts=(n1 n2 n3)
 secure=yes # no: the inventory says raftwood_insecure, and nodes speak plain
-extra= # settings of the inventory that a check has added, as lines of YAML
+format=yaml extra=() # of the inventory: see use_ini
 speaks=plain # how nodes are asked, with the next two: see speak
 identity=() # options of curl
 credentials= # assignments before a command on a host
@@ -121,16 +121,31 @@ add_hosts() {
 }
 
 write_inventory() {
+  local host variables=(ansible_user=root "ansible_ssh_common_args=-F $work/ssh_config" raftwood_cluster_name=lab
+    raftwood_heap=256m "raftwood_certificates=$work/certificates" "raftwood_controller_program=$work/program/raftwood")
+  [[ $secure = yes ]] || variables+=(raftwood_insecure=true)
   mkdir -p "$work/inventory"
-  {
-    printf 'raftwood:\n  hosts:\n'
-    for host in "${hosts[@]}"; do printf '    %s: {ansible_host: %s}\n' "$host" "$(address "$host")"; done
-    printf '  vars:\n    ansible_user: root\n    ansible_ssh_common_args: -F %s\n' "$work/ssh_config"
-    printf '    raftwood_cluster_name: lab\n    raftwood_heap: 256m\n'
-    printf '    raftwood_certificates: %s\n    raftwood_controller_program: %s\n' "$work/certificates" "$work/program/raftwood"
-    [[ $secure = yes ]] || printf '    raftwood_insecure: true\n'
-    printf '%s' "$extra"
-  } >"$work/inventory/hosts.yml"
+  rm -f "$work/inventory"/hosts*
+  if [[ $format = ini ]]; then
+    {
+      echo '[raftwood]'
+      for host in "${hosts[@]}"; do echo "$host ansible_host=$(address "$host")"; done
+      printf '%s\n' '[raftwood:vars]' "${variables[@]}" "${extra[@]}"
+    } >"$work/inventory/hosts"
+  else
+    {
+      printf 'raftwood:\n  hosts:\n'
+      for host in "${hosts[@]}"; do printf '    %s: {ansible_host: %s}\n' "$host" "$(address "$host")"; done
+      printf '  vars:\n'
+      printf '    %s\n' "${variables[@]/=/: }"
+    } >"$work/inventory/hosts.yml"
+  fi
+}
+
+# use_ini [NAME=VALUE...]: from now on the inventory is INI, and these variables alone say how secure the cluster is.
+use_ini() {
+  format=ini secure=yes extra=("$@")
+  write_inventory
 }
 
 # play NAME ARGUMENT...: runs deploy/ansible/NAME.yml; its output is in $work/play.log.

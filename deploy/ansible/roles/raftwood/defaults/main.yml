@@ -7,13 +7,13 @@ raftwood_raft_port: 9082
 raftwood_cluster_name: raftwood
 raftwood_data_groups: 1
 raftwood_insecure: false
-raftwood_tls: "{{ not (raftwood_insecure or raftwood_address is match('127[.]')) }}"
+raftwood_tls: "{{ not (raftwood_is_insecure or raftwood_address is match('127[.]')) }}"
 raftwood_tls_pass: require
 raftwood_https_port: 8443
 raftwood_certificates: "{{ playbook_dir }}/certificates/{{ raftwood_cluster_name }}"
 raftwood_ca: "{{ raftwood_certificates }}/ca"
 raftwood_controller_program: "{{ playbook_dir }}/../../raftwood"
-raftwood_auth: "{{ not (raftwood_insecure or raftwood_address is match('127[.]')) }}"
+raftwood_auth: "{{ not (raftwood_is_insecure or raftwood_address is match('127[.]')) }}"
 raftwood_admin_user: admin
 raftwood_admin_password: >-
   {{ lookup('ansible.builtin.password', raftwood_certificates ~ '/' ~ raftwood_admin_user ~ '.password',

@@ -13,7 +13,7 @@
       - "{{ raftwood_endpoints }}"
   register: raftwood_status
   until: raftwood_doubt | length == 0
-  retries: "{{ (raftwood_copy_seconds / 2) | int if raftwood_copying | default(false) else 30 }}"
+  retries: "{{ (raftwood_copy_seconds | int / 2) | int if raftwood_copying | default(false) else 30 }}"
   delay: 2
   environment: "{{ raftwood_environment }}"
   changed_when: false

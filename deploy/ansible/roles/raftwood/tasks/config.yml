@@ -26,7 +26,7 @@
 
 - name: Bring the certificate
   ansible.builtin.include_tasks: certificates.yml
-  when: raftwood_tls
+  when: raftwood_has_tls
 
 - name: Write the configuration
   ansible.builtin.template:
@@ -38,7 +38,7 @@
     # Nothing can check it before the program and the certificate are there: a --check of a bare host.
     validate: >-
       {{ 'test -r %s' if ansible_check_mode
-      and not (raftwood_installed.stat.exists and (not raftwood_tls or raftwood_certificate.stat.exists))
+      and not (raftwood_installed.stat.exists and (not raftwood_has_tls or raftwood_certificate.stat.exists))
       else raftwood_release_dir ~ '/raftwood config validate --config %s' }}
   notify: Restart Raftwood
 

@@ -29,4 +29,4 @@
   no_log: true
   changed_when: true
   run_once: true
-  when: raftwood_users.rc != 0 or raftwood_admin_user not in raftwood_users.stdout
+  when: raftwood_users.rc != 0 or raftwood_admin_user | string not in raftwood_users.stdout

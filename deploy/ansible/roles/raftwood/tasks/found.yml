@@ -8,6 +8,4 @@
 
 - name: Note how nodes speak with each other
   ansible.builtin.set_fact:
-    raftwood_tls_found: "{{ (config.tls | default({}))['between-nodes'] | default('off') }}"
-  vars:
-    config: "{{ raftwood_config_before.content | default('') | b64decode | from_yaml | default({}, true) }}"
+    raftwood_tls_found: "{{ (raftwood_config_found.tls | default({}))['between-nodes'] | default('off') }}"

@@ -1,4 +1,7 @@
 ---
+- name: Check the variables
+  ansible.builtin.import_tasks: variables.yml
+
 - name: Check that the host will do
   ansible.builtin.assert:
     that:
@@ -9,7 +12,7 @@
 
 - name: Check that the addresses are allowed
   ansible.builtin.assert:
-    that: raftwood_insecure or raftwood_address is match('127[.]') or raftwood_tls and raftwood_auth
+    that: raftwood_is_insecure or raftwood_address is match('127[.]') or raftwood_has_tls and raftwood_has_auth
     fail_msg: >-
       {{ inventory_hostname }} would listen on {{ raftwood_address }} for everybody. Leave raftwood_tls and raftwood_auth
       on; or put a firewall before both ports and set raftwood_insecure to true.
@@ -17,8 +20,8 @@
 
 - name: Check that there is a password for the first user
   ansible.builtin.assert:
-    that: not raftwood_auth or raftwood_admin_password | length > 0
-    fail_msg: raftwood_admin_password is empty; leave it out, and one is made.
+    that: not raftwood_has_auth or raftwood_admin_password is not number and raftwood_admin_password | length > 0
+    fail_msg: raftwood_admin_password is empty, or a number without quotes; leave it out, and one is made.
     quiet: true
 
 - name: Find the release

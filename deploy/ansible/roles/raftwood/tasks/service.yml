@@ -20,16 +20,16 @@
 - name: Make the first user
   ansible.builtin.include_tasks: first-user.yml
   when:
-    - raftwood_auth
+    - raftwood_has_auth
     - not ansible_check_mode
 
 - name: Check that a majority serves
   ansible.builtin.uri:
     url: "{{ raftwood_this.url }}/exist?key=%00ansible&consistency=linearizable"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
-    url_username: "{{ raftwood_admin_user if raftwood_auth else omit }}"
-    url_password: "{{ raftwood_admin_password if raftwood_auth else omit }}"
-    force_basic_auth: "{{ raftwood_auth }}"
+    url_username: "{{ raftwood_admin_user if raftwood_has_auth else omit }}"
+    url_password: "{{ raftwood_admin_password if raftwood_has_auth else omit }}"
+    force_basic_auth: "{{ raftwood_has_auth }}"
     status_code:
       - 200
       - 404

@@ -12,7 +12,7 @@
     status_code: [200, 503]
   register: raftwood_readyz
   until: raftwood_readyz.status == 200 or raftwood_readyz.content | default('') is search('-]replica:.* lag ')
-  retries: "{{ (raftwood_ready_seconds / 2) | int }}"
+  retries: "{{ (raftwood_ready_seconds | int / 2) | int }}"
   delay: 2
   check_mode: false
 
@@ -23,7 +23,7 @@
     return_content: true
   register: raftwood_catching_up
   until: raftwood_catching_up.content | default('') is not search('-]replica:.* lag ')
-  retries: "{{ (raftwood_copy_seconds / 5) | int }}"
+  retries: "{{ (raftwood_copy_seconds | int / 5) | int }}"
   delay: 5
   failed_when: false
   check_mode: false
@@ -36,7 +36,7 @@
     return_content: true
   register: raftwood_caught_up
   until: raftwood_caught_up.status == 200
-  retries: "{{ (raftwood_ready_seconds / 2) | int }}"
+  retries: "{{ (raftwood_ready_seconds | int / 2) | int }}"
   delay: 2
   check_mode: false
   when: raftwood_readyz.status != 200

@@ -7,6 +7,26 @@ raftwood_data_dir: /var/lib/raftwood/data
 raftwood_tls_directory: /etc/raftwood/tls
 raftwood_authority: "{{ raftwood_tls_directory }}/ca.crt"
 
+# INI inventories and -e give strings, and the string "false" counts as true. Tasks and templates use these converted values,
+# which have names of their own because nothing overrides -e. tasks/variables.yml refuses what cannot be converted.
+raftwood_is_insecure: "{{ raftwood_insecure | raftwood_bool }}"
+raftwood_has_tls: "{{ raftwood_tls | raftwood_bool }}"
+raftwood_has_auth: "{{ raftwood_auth | raftwood_bool }}"
+raftwood_networks: "{{ raftwood_ip_allow | raftwood_list }}"
+raftwood_more_settings: "{{ raftwood_settings | raftwood_dict }}"
+
+# The configuration that tasks/found.yml has read, and whether it is what playbooks up to 1.1.0 made of the string "false".
+raftwood_config_found: "{{ raftwood_config_before.content | default('') | b64decode | from_yaml | default({}, true) }}"
+raftwood_auth_found: "{{ raftwood_config_found.auth.enabled | default(false) }}"
+raftwood_insecure_misread: >-
+  {{ raftwood_insecure is string and not raftwood_is_insecure and raftwood_config_found.insecure | default(false)
+  and raftwood_address is not match('127[.]') }}
+raftwood_auth_misread: "{{ raftwood_auth is string and not raftwood_has_auth and raftwood_auth_found }}"
+raftwood_steps_to_tls: >-
+  To secure the cluster while it serves: 1. Set raftwood_insecure=true and raftwood_tls=true, and run enable-tls.yml.
+  2. Set raftwood_auth=true, and run site.yml. 3. Once no client uses plain HTTP, remove all three variables, and run
+  site.yml. See deploy/README.md, From plain to TLS.
+
 # Whether nodes are asked over TLS. Every node serves it from the second pass of enable-tls.yml on, and all serve plain HTTP
 # until the third one. raftwood_tls_found is from tasks/found.yml.
 raftwood_encrypted: "{{ raftwood_tls_now | default(raftwood_tls_found) in ['dial', 'require'] }}"
@@ -21,10 +41,10 @@ raftwood_nodes: >-
   {%- for host in groups['raftwood'] -%}
   {%- set its = hostvars[host] -%}
   {%- set address = its.raftwood_address | default(its.ansible_host | default(host)) -%}
-  {%- set name = its.raftwood_node_name | default(host) -%}
-  {%- set raft_port = its.raftwood_raft_port | default(raft) -%}
-  {%- set plain = address ~ ':' ~ its.raftwood_http_port | default(http) -%}
-  {%- set encrypted = 'https://' ~ address ~ ':' ~ its.raftwood_https_port | default(https) -%}
+  {%- set name = its.raftwood_node_name | default(host) | string -%}
+  {%- set raft_port = its.raftwood_raft_port | default(raft) | int -%}
+  {%- set plain = address ~ ':' ~ its.raftwood_http_port | default(http) | int -%}
+  {%- set encrypted = 'https://' ~ address ~ ':' ~ its.raftwood_https_port | default(https) | int -%}
   {%- set _ = nodes.append({
     'host': host,
     'name': name,
@@ -44,6 +64,5 @@ raftwood_endpoints: "{{ raftwood_nodes | map(attribute='endpoint') | join(',') }
 # Whom the command line trusts, and as whom it asks: never an argument, which everybody on the host could see.
 raftwood_trust: "{{ {'RAFTWOOD_CA': raftwood_authority} if raftwood_encrypted | bool else {} }}"
 raftwood_environment: >-
-  {{ raftwood_trust | combine({
-  'RAFTWOOD_USER': raftwood_admin_user,
-  'RAFTWOOD_PASSWORD': raftwood_admin_password} if raftwood_auth else {}) }}
+  {{ raftwood_trust | combine({'RAFTWOOD_USER': raftwood_admin_user, 'RAFTWOOD_PASSWORD': raftwood_admin_password}
+  if (raftwood_auth_found if raftwood_insecure_misread or raftwood_auth_misread else raftwood_has_auth) else {}) }}
