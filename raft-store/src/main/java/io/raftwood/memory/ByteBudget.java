@@ -120,6 +120,15 @@ public final class ByteBudget {
     charged(bytes);
   }
 
+  /** Acquires {@code bytes} even beyond the limit, or releases them if they are negative. */
+  public void adjust(long bytes) {
+    if (bytes > 0) {
+      acquire(bytes);
+    } else {
+      release(-bytes);
+    }
+  }
+
   /**
    * Whether the account exceeds its limit by more than an eighth, the allowance for memory that
    * cannot be refused. Then only closing connections helps.

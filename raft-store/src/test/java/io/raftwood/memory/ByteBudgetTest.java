@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ByteBudgetTest {
   @Test
@@ -47,8 +49,9 @@ class ByteBudgetTest {
     assertThat(budget.tryAcquire(1, 1)).isFalse();
   }
 
-  @Test
-  void neverExceedsTheLimitUnderContention() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void neverExceedsTheLimitUnderContention(boolean large) throws InterruptedException {
     ByteBudget budget = new ByteBudget(100);
     AtomicLong excess = new AtomicLong();
     List<Thread> threads = new ArrayList<>();
@@ -58,7 +61,7 @@ class ByteBudgetTest {
           new Thread(
               () -> {
                 for (int round = 0; round < 20_000; round++) {
-                  if (budget.tryAcquire(bytes)) {
+                  if (large ? budget.tryAcquireLarge(bytes) : budget.tryAcquire(bytes)) {
                     excess.accumulateAndGet(budget.used() - 100, Math::max);
                     budget.release(bytes);
                   }

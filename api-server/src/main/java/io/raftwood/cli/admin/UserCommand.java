@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.NameRule;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.CredentialOptions;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "from its own machine without authentication; that user must be an admin."
     })
 public final class UserCommand extends CommandGroup {
-  static final String NAME_RULE = "a user's name has 1..64 characters A-Za-z0-9_.@-";
+  static final String NAME_RULE = "a user's name has " + NameRule.USER.text();
   private static final String USUAL_ROLES = "read,write";
   private static final String ALL_ROLES = "read,write,admin";
   private static final String DATABASES_LABEL = "N[,N...]|all";

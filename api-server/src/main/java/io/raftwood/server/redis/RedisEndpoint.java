@@ -123,7 +123,7 @@ public final class RedisEndpoint {
     this.invalidator = pushes.invalidator();
     this.clients = new ClientRegistry(shared);
     ByteBudget memory = shared.replies().account();
-    pubSub.accountIn(memory::acquire, memory::release);
+    pubSub.accountIn(memory);
     new PubSubMetrics(pubSub).register(registry);
     new TrackingMetrics(invalidator.table(), registry).register();
     this.view =

@@ -5,6 +5,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.pubsub.SubscriptionCommand.Count;
@@ -28,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -107,8 +107,8 @@ public final class PubSub {
   }
 
   /** Reports memory use to an external budget. Call it before the first subscription. */
-  public void accountIn(LongConsumer take, LongConsumer giveBack) {
-    memory.accountIn(bytes -> (bytes < 0 ? giveBack : take).accept(Math.abs(bytes)));
+  public void accountIn(ByteBudget account) {
+    memory.accountIn(account);
   }
 
   /**

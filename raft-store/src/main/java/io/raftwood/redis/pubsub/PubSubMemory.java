@@ -1,9 +1,9 @@
 package io.raftwood.redis.pubsub;
 
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.MemoryPlan;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 
 /** The heap accounting of a node's subscriptions and undelivered messages. Thread-safe. */
 final class PubSubMemory {
@@ -22,7 +22,7 @@ final class PubSubMemory {
 
   private final AtomicLong subscriptions = new AtomicLong();
   private final AtomicLong backlog = new AtomicLong();
-  private volatile LongConsumer account = bytes -> {};
+  private volatile ByteBudget account = new ByteBudget(Long.MAX_VALUE);
 
   /** One message, which is counted until its last receiver has taken it. */
   final class Share {
@@ -57,7 +57,7 @@ final class PubSubMemory {
     return (long) subscription.name().length() + SUBSCRIPTION_OVERHEAD;
   }
 
-  void accountIn(LongConsumer other) {
+  void accountIn(ByteBudget other) {
     account = other;
   }
 
@@ -76,6 +76,6 @@ final class PubSubMemory {
 
   private void add(AtomicLong part, long bytes) {
     part.addAndGet(bytes);
-    account.accept(bytes);
+    account.adjust(bytes);
   }
 }

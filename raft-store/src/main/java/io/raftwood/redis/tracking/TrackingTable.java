@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.tracking.Tracker.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ public final class TrackingTable {
   private static final Tracker LAST = new Tracker(Long.MAX_VALUE, DatabaseSet.NONE, () -> {});
 
   private final long bytesMax;
-  private final LongConsumer account;
+  private final ByteBudget account;
   private final Set<Tracker> trackers = new HashSet<>();
   private final NavigableSet<Entry> entries =
       new TreeSet<>(Comparator.comparing(Entry::key).thenComparingLong(one -> one.tracker().id));
@@ -87,9 +87,9 @@ public final class TrackingTable {
    * An empty table.
    *
    * @param bytesMax for keys and prefixes; queued invalidations may take half as much again
-   * @param account is told each change of the memory in use
+   * @param account is charged for the memory in use
    */
-  public TrackingTable(long bytesMax, LongConsumer account) {
+  public TrackingTable(long bytesMax, ByteBudget account) {
     this.bytesMax = bytesMax;
     this.account = account;
     Stream.of(FlushReason.values()).forEach(reason -> flushes.put(reason, 0L));
@@ -312,7 +312,7 @@ public final class TrackingTable {
   }
 
   private long charged(long bytes) {
-    account.accept(bytes);
+    account.adjust(bytes);
     return bytes;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.fixtures.Await;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.Topic.Kind;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -105,8 +105,8 @@ class PubSubPropertyTest {
   @ValueSource(longs = {1, 2, 3})
   void countsAndDeliveriesAgree(long seed) {
     random = new SplittableRandom(seed);
-    AtomicLong memory = new AtomicLong();
-    nodes.forEach(node -> node.accountIn(memory::addAndGet, bytes -> memory.addAndGet(-bytes)));
+    ByteBudget memory = new ByteBudget(Long.MAX_VALUE);
+    nodes.forEach(node -> node.accountIn(memory));
     for (int step = 0; step < STEPS; step++) {
       int kind = random.nextInt(8);
       if (kind < 4) {
@@ -120,7 +120,7 @@ class PubSubPropertyTest {
     clients.forEach(client -> client.subscriber.close());
     Await.until(
         LONG, () -> "a node still reads", () -> !cluster.feed.isFollowed(ChangeKind.MESSAGE));
-    assertThat(memory).hasValue(0);
+    assertThat(memory.used()).isZero();
     cluster.groups.forEach(
         group -> {
           assertThat(group.call("pubsub", "channels")).isEqualTo(new RedisReply.Array(List.of()));

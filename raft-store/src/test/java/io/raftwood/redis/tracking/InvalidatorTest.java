@@ -16,6 +16,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.SlotRule;
@@ -41,7 +42,7 @@ class InvalidatorTest {
 
   private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
   private final NodeChanges events = shards.events();
-  private final TrackingTable table = new TrackingTable(1 << 20, bytes -> {});
+  private final TrackingTable table = new TrackingTable(1 << 20, new ByteBudget(Long.MAX_VALUE));
   private final Tracker client = table.open(DatabaseSet.ALL, () -> {});
 
   @AfterEach

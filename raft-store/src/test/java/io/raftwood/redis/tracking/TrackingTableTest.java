@@ -7,6 +7,7 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.tracking.TrackingTable.FlushReason;
 import io.raftwood.redis.tracking.TrackingTable.Invalidations;
 import java.util.Collections;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,8 @@ class TrackingTableTest {
   private static final int KEYS_MAX = 40;
   private static final long BYTES_MAX = KEYS_MAX * (TrackingTable.OVERHEAD_BYTES + 4L);
 
-  private final AtomicLong memory = new AtomicLong();
-  private final TrackingTable table = new TrackingTable(BYTES_MAX, memory::addAndGet);
+  private final ByteBudget memory = new ByteBudget(Long.MAX_VALUE);
+  private final TrackingTable table = new TrackingTable(BYTES_MAX, memory);
   private final Tracker client = open();
 
   @Test
@@ -74,7 +74,7 @@ class TrackingTableTest {
   @Test
   void theMemoryAndTheWorkOfPrefixesAreBounded() {
     assertThat(table.broadcast(client, keys("p".repeat((int) BYTES_MAX / 4)))).isFalse();
-    assertThat(memory).hasValue(0);
+    assertThat(memory.used()).isZero();
     table.broadcast(client, keys("k"));
     table.changed(
         Collections.nCopies(TrackingTable.BROADCAST_STEPS_MAX + 1, event("k", EventName.SET, 0)));
@@ -122,12 +122,12 @@ class TrackingTableTest {
         }
         default -> cache.request(key, stored.get(key));
       }
-      assertThat(memory.get()).isBetween(0L, BYTES_MAX * 3 / 2);
+      assertThat(memory.used()).isBetween(0L, BYTES_MAX * 3 / 2);
     }
     assertThat(table.figures().evictions()).isPositive();
     assertThat(table.figures().flushes().get(FlushReason.OVERFLOW)).isPositive();
     caches.forEach(cache -> table.close(cache.tracker));
-    assertThat(memory).hasValue(0);
+    assertThat(memory.used()).isZero();
   }
 
   /** A client in the default mode, or with a prefix. */

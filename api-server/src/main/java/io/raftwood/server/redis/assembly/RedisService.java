@@ -8,6 +8,7 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.RetryKeys;
@@ -106,18 +107,8 @@ public final class RedisService {
         new CrossingCounter(groups, policy, host.cluster().crossings()));
   }
 
-  /** The table gets a sixth of the memory for clients, which is a sixteenth of the heap. */
   private Invalidator invalidator(ByteBudget memory) {
-    TrackingTable table =
-        new TrackingTable(
-            memory.limit() / 6,
-            bytes -> {
-              if (bytes > 0) {
-                memory.acquire(bytes);
-              } else {
-                memory.release(-bytes);
-              }
-            });
+    TrackingTable table = new TrackingTable(MemoryPlan.TRACKED_KEYS.bytes(), memory);
     return new Invalidator(table, host.events(), groups, Invalidator.Timing.DEFAULT);
   }
 

@@ -112,11 +112,7 @@ public final class OutputBufferAccount {
   /** Updates the account; called after replies were buffered or sent. */
   public void count() {
     long bytes = closed || replies.held() <= FREE_BYTES ? 0 : replies.held();
-    if (bytes > counted) {
-      budget.acquire(bytes - counted);
-    } else if (bytes < counted) {
-      budget.release(counted - bytes);
-    }
+    budget.adjust(bytes - counted);
     counted = bytes;
   }
 

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.store;
 
-import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.memory.ByteBudget;
+import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
@@ -25,11 +26,11 @@ import java.util.concurrent.Executor;
  * @param handedOver bounds the large replies that wait for their I/O threads, which encode them
  *     more slowly than they are read
  */
-public record ReadOffload(RedisStore store, LongReads threads, AdmissionBudget handedOver) {
+public record ReadOffload(RedisStore store, LongReads threads, ByteBudget handedOver) {
   private static final int COUNTED_BYTES_MIN = 256 << 10;
 
   ReadOffload(RedisStore store, LongReads threads) {
-    this(store, threads, new AdmissionBudget(32 << 20));
+    this(store, threads, new ByteBudget(MemoryPlan.OFFLOADED_REPLIES.bytes()));
   }
 
   /** Whether the work of {@code read} is bounded by its request and its reply. */
@@ -83,7 +84,7 @@ public record ReadOffload(RedisStore store, LongReads threads, AdmissionBudget h
     if (bytes < COUNTED_BYTES_MIN) {
       return CompletableFuture.completedFuture(reply);
     }
-    if (!handedOver.tryAcquire(bytes)) {
+    if (!handedOver.tryAcquireLarge(bytes)) {
       throw new OverloadedException("too many large replies are queued");
     }
     return CompletableFuture.supplyAsync(
