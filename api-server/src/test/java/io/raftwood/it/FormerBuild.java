@@ -9,13 +9,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The programs of the releases, oldest first, built from the history by {@code former/build}. */
 enum FormerBuild {
   /** The first whose data and messages every later one understands. */
   FIRST("5ab5262", 1),
   WITH_REDIS("c4524c9c", 5),
-  V1_0_0("ffdbfc6a", 6);
+  V1_0_0("ffdbfc6a", 6),
+  V1_1_0("a86e8e2e", 7);
 
   private static final int NO_SUCH_COMMIT = 77;
   private static final int LIMIT_MINUTES = 15;
@@ -36,6 +38,11 @@ enum FormerBuild {
         .filter(build -> build.level < FeatureLevel.NEWEST)
         .max(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** The other releases that know {@code level}, for the release suite. */
+  static Stream<FormerBuild> notInCi(int level) {
+    return Arrays.stream(values()).filter(build -> build.level >= level && build != upgradedInCi());
   }
 
   /**

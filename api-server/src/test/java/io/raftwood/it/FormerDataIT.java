@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.fixtures.FreePorts;
+import io.raftwood.level.Feature;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -72,13 +73,19 @@ class FormerDataIT {
     boolean allTypes() {
       return level >= 6;
     }
+
+    /** Whether it has a pinned database, a user confined to it, and hash fields that expire. */
+    boolean pins() {
+      return level >= 7;
+    }
   }
 
   static List<Fixture> fixtures() {
     return List.of(
         new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), 1),
         new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), 5),
-        new Fixture("ffdbfc6a", Instant.parse("2026-12-30T02:09:35Z"), 6));
+        new Fixture("ffdbfc6a", Instant.parse("2026-12-30T02:09:35Z"), 6),
+        new Fixture("a86e8e2e", Instant.parse("2027-01-02T03:10:58Z"), 7));
   }
 
   @ParameterizedTest
@@ -99,6 +106,9 @@ class FormerDataIT {
       if (fixture.allTypes()) {
         assertLogsReplayed(new PlainHttp(cluster));
       }
+      if (fixture.pins()) {
+        assertGuardRemembers(commit, commands.run("admin guard" + ada).ok());
+      }
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
       assertResponsesStay(commit, new PlainHttp(cluster));
@@ -115,6 +125,9 @@ class FormerDataIT {
       if (fixture.redis()) {
         try (RespClient client = connect(true)) {
           FormerObjects objects = new FormerObjects(client);
+          if (Feature.SMALL_ORDER.isEnabledAt(fixture.level())) {
+            objects.outgrowOrder();
+          }
           objects.assertChangeable();
           if (fixture.allTypes()) {
             objects.assertScriptStored();
@@ -122,6 +135,37 @@ class FormerDataIT {
         }
       }
       assertTaggedChangeable(fixture, true);
+      if (fixture.pins()) {
+        assertPinned(commands, ada);
+        assertConfined();
+      }
+    }
+  }
+
+  /** The replay of the logs and this test's requests may add to the counts. */
+  private void assertGuardRemembers(String commit, String table) throws IOException {
+    for (String line : Files.readAllLines(copy(commit + "/guard.txt"))) {
+      String[] then = line.split(" +", 0);
+      assertThat(table.lines().map(row -> row.split(" +", 0)))
+          .anySatisfy(
+              now -> {
+                assertThat(now).startsWith(then[0], then[1]);
+                assertThat(Long.parseLong(now[2])).isGreaterThanOrEqualTo(Long.parseLong(then[2]));
+              });
+    }
+  }
+
+  private static void assertPinned(CommandsHere commands, String options) {
+    assertThat(commands.run("admin databases" + options).ok())
+        .containsPattern("(?m)^7 .* slot 700 ");
+  }
+
+  private void assertConfined() throws IOException {
+    try (RespClient shop = new RespClient(redisPort)) {
+      assertThat(shop.ask("AUTH", "shop", PASSWORD)).isEqualTo("+OK\r\n");
+      assertThat(shop.ask("GET", "counter")).startsWith("-NOPERM");
+      assertThat(shop.ask("SELECT", "7")).isEqualTo("+OK\r\n");
+      assertThat(shop.ask("GET", "late:lock")).isEqualTo("$5\r\nyours\r\n");
     }
   }
 
@@ -141,6 +185,9 @@ class FormerDataIT {
     if (fixture.allTypes()) {
       try (RespClient client = connect(logIn)) {
         new FormerObjects(client).assertTaggedChangeable();
+        if (fixture.pins()) {
+          new FormerObjects(client).assertFieldsChangeable();
+        }
       }
     }
   }
@@ -206,6 +253,9 @@ class FormerDataIT {
       assertRepliesStay(fixture, false);
       assertThat(new PlainHttp(cluster).ask(0, "GET", "/admin/hash-tags", "", "").text())
           .contains("\"enabled\":" + fixture.allTypes());
+      if (fixture.pins()) {
+        assertPinned(commands, "");
+      }
       commands.run("admin hash-tags on").ok();
       new Splits(cluster).at(512);
       assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));

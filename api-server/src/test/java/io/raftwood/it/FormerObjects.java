@@ -23,6 +23,15 @@ final class FormerObjects {
     this.redis = redis;
   }
 
+  /** From level 7 on a small hash is ordered, and scanned in one page, until it has been large. */
+  void outgrowOrder() throws IOException {
+    List<String> page = ask("HSCAN hash:{0} 0 COUNT 5");
+    assertThat(page).startsWith("0");
+    assertThat(ask("HSET hash:{0}" + repeated(" new-%d new"))).containsExactly(":" + ADDED);
+    assertThat(ask("HDEL hash:{0}" + repeated(" new-%d"))).containsExactly(":" + ADDED);
+    assertThat(ask("HSCAN hash:{0} 0 COUNT 1000")).containsExactlyInAnyOrderElementsOf(page);
+  }
+
   void assertChangeable() throws IOException {
     scanWhileResizing("HSCAN hash:{0}", "HSET hash:{0}", " new-%d new", "HDEL hash:{0}");
     scanWhileResizing("SSCAN set:0", "SADD set:0", " new-%d", "SREM set:0");
@@ -60,6 +69,21 @@ final class FormerObjects {
       assertThat(ask("LRANGE " + tag + ":moved-late 0 -1")).containsExactly("x", "y", "z");
     }
     assertThat(ask("PFADD dense 1 2500")).containsExactly(":0");
+  }
+
+  /** The hashes of feature level 7 keep their order, and their fields' expiries can be changed. */
+  void assertFieldsChangeable() throws IOException {
+    assertThat(ask("SELECT 7")).containsExactly("+OK");
+    for (String name : List.of("early", "late")) {
+      assertThat(ask("HSET " + name + ":ordered banana 6 mango 7")).containsExactly(":1");
+      assertThat(ask("HKEYS " + name + ":ordered"))
+          .containsExactly("zebra", "mango", "fig", "apple", "banana");
+      assertThat(ask("HPERSIST " + name + ":expiring FIELDS 3 a b c"))
+          .containsExactly(":-2", ":-1", ":1");
+      assertThat(ask("HPEXPIREAT " + name + ":expiring 1 XX FIELDS 2 c d"))
+          .containsExactly(":0", ":2");
+      assertThat(ask("HKEYS " + name + ":expiring")).containsExactly("c", "b");
+    }
   }
 
   private void drainList(String list) throws IOException {

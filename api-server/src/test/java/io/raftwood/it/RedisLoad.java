@@ -170,7 +170,11 @@ final class RedisLoad {
 
   /** The reply to {@code command}, in which {@code @} stands for this client's prefix. */
   private String ask(RespClient client, String command) throws IOException {
-    String reply = client.ask(command.replace("@", prefix).split(" "));
+    return checked(command, client.ask(command.replace("@", prefix).split(" ")));
+  }
+
+  /** Returns {@code reply} unless it is an error. One that may pass is an {@link IOException}. */
+  static String checked(String command, String reply) throws IOException {
     if (RETRYABLE.stream().anyMatch(reply::startsWith)) {
       throw new IOException(command + ": " + reply);
     }

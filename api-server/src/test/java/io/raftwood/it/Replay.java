@@ -4,18 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.KvMachine;
-import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Command;
-import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.apply.EntryApplier;
-import io.raftwood.raft.apply.Position;
-import io.raftwood.raft.entry.EntryCodec;
-import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.MeteredBatch;
-import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
@@ -36,9 +26,12 @@ final class Replay {
 
   private final OverlayBatch rows = new OverlayBatch(new InMemoryTablet("empty"));
   private final PendingChanges reported = new PendingChanges();
-  private final RedisMachine machine = new RedisMachine();
+  private final Charges charges = new Charges();
   private final EntryApplier applier =
-      new EntryApplier(List.of(new KvMachine(), machine), reported, Containment.NONE);
+      new EntryApplier(
+          List.of(new KvMachine(), charges.observe(new RedisMachine())),
+          reported,
+          Containment.NONE);
 
   private Replay() {}
 
@@ -51,7 +44,7 @@ final class Replay {
     Files.write(Path.of(files[1]), outcomes(Files.readAllLines(Path.of(files[0]))));
   }
 
-  /** For each entry its work, result and events, and now and then a checksum of all rows. */
+  /** For each entry its result, events and charges, and now and then a checksum of all rows. */
   static List<String> outcomes(List<String> entries) {
     Replay replay = new Replay();
     List<String> outcomes = new ArrayList<>();
@@ -66,35 +59,12 @@ final class Replay {
   }
 
   private String apply(long index, Bytes entry) {
-    Command command = EntryCodec.decode(entry).commands().get(0);
-    long work = command.family() == KernelCommand.FAMILY ? 0 : work(command);
     Bytes result =
         applier.apply(rows, index, 1, entry).results().stream().reduce(Bytes::concat).orElseThrow();
     long changes = reported.mark();
     reported.clear();
-    return "%d: work %d, result %s %d, changes %d"
-        .formatted(index, work, result, Arrays.hashCode(result.unsafeArray()), changes);
-  }
-
-  /** What the first step is charged, since a price shows in a result only at a limit. */
-  private long work(Command command) {
-    Transaction.Step step =
-        command.family() == Transaction.FAMILY
-            ? TransactionCodec.decode(command.payload()).then().get(0)
-            : new Transaction.Step(true, command.family(), command.payload());
-    if (!step.writes() || step.payload().length() > 1 << 16) {
-      return 0;
-    }
-    WorkAccount account = WorkAccount.of(Long.MAX_VALUE);
-    Position at = applier.position();
-    ApplyContext context =
-        new ApplyContext(
-            MeteredBatch.ofCommand(new OverlayBatch(rows), account),
-            at.revision() + 1,
-            at.clockMillis(),
-            FeatureLevel.RELEASE_1_0);
-    machine.applyWithin(context, step.payload(), () -> context);
-    return account.spent();
+    return "%d: result %s %d, changes %d%s"
+        .formatted(index, result, Arrays.hashCode(result.unsafeArray()), changes, charges.drain());
   }
 
   private long checksum() {

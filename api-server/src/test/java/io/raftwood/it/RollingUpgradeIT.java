@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three nodes of an earlier build are upgraded one after another, go back, and are upgraded again,
@@ -51,10 +53,11 @@ class RollingUpgradeIT {
   private final List<ModelClient> clients = new ArrayList<>();
   private final List<RedisLoad> redisClients = new ArrayList<>();
   private final AtomicInteger rounds = new AtomicInteger();
+  private Optional<CrossNodeCalls> crossNodeCalls = Optional.empty();
   private int entries;
 
   @ParameterizedTest
-  @EnumSource(names = {"FIRST", "V1_0_0"})
+  @EnumSource(names = "WITH_REDIS", mode = EnumSource.Mode.EXCLUDE)
   @Tag("release")
   void nothingIsLostByAnUpgradeTheWayBackAndAnother(FormerBuild release) throws Exception {
     List<String> former = program(release);
@@ -84,20 +87,50 @@ class RollingUpgradeIT {
 
   @Test
   void redisClientsLoseNothingByAnUpgradeAndARaiseOfTheLevel() throws Exception {
-    FormerBuild release =
-        FormerBuild.valueOf(TestSettings.text("upgrade-from", FormerBuild.upgradedInCi().name()));
-    List<String> former = program(release);
-    List<Integer> ports = FreePorts.take(SPEC.nodes());
+    upgradeUnderRedisClients(FormerBuild.upgradedInCi());
+  }
+
+  static Stream<FormerBuild> otherReleasesWithRedis() {
+    return FormerBuild.notInCi(FormerBuild.WITH_REDIS.level)
+        .filter(build -> build.level < FeatureLevel.NEWEST);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherReleasesWithRedis")
+  @Tag("release")
+  void redisClientsOfEarlierReleasesLoseNothingEither(FormerBuild release) throws Exception {
+    upgradeUnderRedisClients(release);
+  }
+
+  private static ClusterSpec withRedis(List<Integer> ports, List<Integer> sentinelPorts) {
     ClusterSpec spec = SPEC.with("raft.snapshot-interval", "1h");
     for (int node = 0; node < ports.size(); node++) {
-      String port = ports.get(node).toString();
-      spec =
-          spec.withEnvironment(
-              node, Map.of("RAFTWOOD_REDIS_PORT", port, PackagedProgram.WARM_UP, "0s"));
+      Map<String, String> environment = new HashMap<>(Map.of(PackagedProgram.WARM_UP, "0s"));
+      environment.put("RAFTWOOD_REDIS_PORT", ports.get(node).toString());
+      if (!sentinelPorts.isEmpty()) {
+        environment.put("RAFTWOOD_REDIS_SENTINEL_PORT", sentinelPorts.get(node).toString());
+      }
+      spec = spec.withEnvironment(node, environment);
+    }
+    return spec;
+  }
+
+  private void upgradeUnderRedisClients(FormerBuild release) throws Exception {
+    List<String> former = program(release);
+    boolean hasLevelSeven = release.level >= FeatureLevel.RELEASE_1_1;
+    List<Integer> ports = FreePorts.take(SPEC.nodes());
+    List<Integer> sentinelPorts = hasLevelSeven ? FreePorts.take(SPEC.nodes()) : List.of();
+    CrossNodeCalls calls = new CrossNodeCalls(ports, sentinelPorts);
+    for (int node = 0; node < ports.size(); node++) {
       redisClients.add(new RedisLoad(node, ports));
     }
-    try (ProcessCluster cluster = ProcessCluster.start(spec, directory, former);
+    try (ProcessCluster cluster =
+            ProcessCluster.start(withRedis(ports, sentinelPorts), directory, former);
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
+      if (hasLevelSeven) {
+        new CommandsHere(cluster).run("admin databases pin " + CrossNodeCalls.DATABASE).ok();
+        crossNodeCalls = Optional.of(calls);
+      }
       startClients(cluster, running);
       upgradeBySnapshots(cluster, running);
       int leader = cluster.awaitLeader("data-0");
@@ -114,8 +147,10 @@ class RollingUpgradeIT {
       awaitReply(cluster, ports, ":2\r\n", "EVAL", "return 1 + 1", "0");
       awaitReply(cluster, ports, ":0\r\n", "BITCOUNT", "absent");
       awaitReply(cluster, ports, "+OK\r\n", "SELECT", "1");
+      crossNodeCalls = Optional.of(calls);
       awaitWhole(cluster, running);
       running.stop(LIMIT);
+      calls.flush();
       for (RedisLoad client : redisClients) {
         client.verifyAndDelete();
       }
@@ -252,6 +287,7 @@ class RollingUpgradeIT {
   private void awaitWhole(ProcessCluster cluster, RunningClients running) throws Exception {
     awaitResponses(cluster, running);
     new CacheWrites(cluster).awaitWhole();
+    crossNodeCalls.ifPresent(CrossNodeCalls::run);
     cluster.awaitEqualReplicas();
   }
 

@@ -15,10 +15,9 @@ package io.raftwood.it;
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
  *       backup-records}, {@code backup-entries}, {@code import-records}, {@code console-elements},
  *       {@code group-mib}, {@code group-value-kib}.
- *   <li>Operations: {@code upgrade-from} (a {@link FormerBuild}), {@code upgrade-nodes}, {@code
- *       growth-records}, {@code growth-by} (grow or table), {@code limits}, {@code limits-nodes},
- *       {@code limits-connections}, {@code split-mib}, {@code split-nodes}, {@code
- *       split-free-percents} (of the group, with commas).
+ *   <li>Operations: {@code upgrade-nodes}, {@code growth-records}, {@code growth-by} (grow or
+ *       table), {@code limits}, {@code limits-nodes}, {@code limits-connections}, {@code
+ *       split-mib}, {@code split-nodes}, {@code split-free-percents} (of the group, with commas).
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
  *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-scenarios}, the
  *       large {@code redis-clients}, the {@code plain-keys} beside growing queues.

@@ -3,12 +3,17 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
@@ -64,14 +69,31 @@ public final class SampleLog {
       for i = 1, 60 do local x = string.rep('a', 1000000) end
       while true do end""";
 
+  /** The first ones change the database, list and flush. The others exceed a limit of level 7. */
+  private static final String NEWER_SCRIPTS =
+      """
+      redis.call('select', 3) redis.call('mset', 'a', 1, 'b', 2) return redis.call('keys', '[ab]*')
+      redis.call('select', 3) return {redis.call('scan', 0), redis.call('randomkey'), redis.call('dbsize')}
+      redis.call('select', 3) redis.call('flushdb') return redis.REDIS_VERSION
+      for i = 1, 4000 do redis.call('append', 'large', 'x') end
+      local t = {} for i = 1, 70 do t[i] = string.rep('x', 2^20 + i) end
+      redis.call('incr', 'undone') return string.rep('x', 2^23 + 2^13)""";
+
+  /** On full disks: whether a call counts as taking a job, and whether it may follow that. */
+  private static final List<String> WORKERS =
+      List.of(
+          "redis.pcall(unpack(ARGV)) return redis.call('hset', 'outcomes', 'job', 'done')",
+          "redis.call('lpop', 'jobs') return redis.pcall(unpack(ARGV))");
+
+  private final int level;
   private final InMemoryRedis redis;
-  private final RedisStore store;
   private final List<Bytes> entries = new ArrayList<>();
+  private RedisStore store;
 
   private SampleLog(int level) {
+    this.level = level;
     redis = new InMemoryRedis(level);
-    StorePolicy policy = new StorePolicy(any -> true, false, 4L << 30, () -> level);
-    store = new ReplicatedRedisStore(redis, redis, policy);
+    limitWork(StorePolicy.DEFAULT_WORK_MAX);
     entries.add(EntryCodec.encode(0, List.of(new KernelCommand.RaiseLevel(level).toCommand())));
     redis.onEntry(entries::add);
   }
@@ -90,24 +112,66 @@ public final class SampleLog {
                 new SortedSetCalls(random)::next,
                 new GenericCalls(random, StreamCalls.OF_GROUPS)::next));
     GenericCalls.ALL.forEach(template -> kinds.add(new GenericCalls(random, template)::next));
-    for (Supplier<List<Bytes>> kind : kinds) {
-      for (int i = 0; i < count; i++) {
-        log.sendRandom(random, kind);
+    kinds.forEach(kind -> log.sendRandom(random, kind, count));
+    if (Feature.NEWER_COMMANDS.isEnabledAt(level)) {
+      for (NewerCalls calls : NewerCalls.ALL) {
+        log.sendRandom(random, new GenericCalls(random, calls.template())::next, count / 3);
       }
+      log.dumpAndRestore();
     }
+    // A low limit ends the endless scripts sooner. Where it must be ignored, a high one would show.
+    log.limitWork(Feature.WORK_MAX.isEnabledAt(level) ? 384L << 20 : 4L << 30);
     log.meetLimits();
     return log.entries;
+  }
+
+  private void limitWork(long workMax) {
+    // Database 0 holds what the later entries work on.
+    StorePolicy policy = new StorePolicy(database -> database > 0, false, workMax, () -> level);
+    store = new ReplicatedRedisStore(redis, redis, policy);
+  }
+
+  private void sendRandom(SplittableRandom random, Supplier<List<Bytes>> kind, int count) {
+    for (int i = 0; i < count; i++) {
+      sendRandom(random, kind);
+      if (i % 4 == 0) {
+        send(words("rpush", "jobs", "job"));
+        WORKERS.forEach(worker -> sendOnFullDisks(script(worker, kind.get())));
+      }
+    }
   }
 
   private void sendRandom(SplittableRandom random, Supplier<List<Bytes>> kind) {
     redis.pass(random.nextInt(3));
     switch (random.nextInt(4)) {
       case 0 -> transaction(Stream.generate(kind).limit(5).toList());
-      case 1 -> {
-        List<Bytes> script = words("eval", "return redis.pcall(unpack(ARGV))", "0");
-        send(Stream.concat(script.stream(), kind.get().stream()).toList());
-      }
+      case 1 -> send(script("return redis.pcall(unpack(ARGV))", kind.get()));
       default -> send(kind.get());
+    }
+  }
+
+  private static List<Bytes> script(String text, List<Bytes> arguments) {
+    return Stream.concat(words("eval", text, "0").stream(), arguments.stream()).toList();
+  }
+
+  private void sendOnFullDisks(List<Bytes> script) {
+    execute(((GenericCommand) parse(script).orElseThrow()).inMode(Invocation.Mode.REMOVE_ONLY));
+  }
+
+  private void dumpAndRestore() {
+    for (String write :
+        List.of(
+            "set d v",
+            "hsetex d ex 99 fields 2 b 1 a 2",
+            "sadd d 2 1",
+            "zadd d 1 a",
+            "rpush d a b",
+            "xadd d 1-1 f v")) {
+      transaction(List.of(words("del", "d"), words(write.split(" ", 0)), words("dump", "d")));
+      Bytes payload = ((RedisReply.Bulk) redis.call("dump", "d")).value();
+      List<Bytes> restore = new ArrayList<>(words("restore", "restored by " + write, "0"));
+      restore.add(DumpPayload.decode(payload, bytes -> {}));
+      send(restore);
     }
   }
 
@@ -122,6 +186,9 @@ public final class SampleLog {
     }
     AT_LIMITS.lines().forEach(call -> send(words(call.split(" ", 0))));
     SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
+    if (Feature.BACKLOG_LIMITS.isEnabledAt(level)) {
+      NEWER_SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
+    }
     String commented = "-- a line of explanation\n".repeat(1000) + "return 1";
     for (int calls : List.of(30, 40, 500)) {
       transaction(Collections.nCopies(calls, words("append", "large", "x")));
