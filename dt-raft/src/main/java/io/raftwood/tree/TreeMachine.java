@@ -30,13 +30,19 @@ public final class TreeMachine implements TransactionalMachine {
           Keyspace.TREE.range(), (ownership, key) -> TreeCatalog.isOutside(ownership.slots(), key));
 
   private final TreeObserver observer;
-  private final InnerRowCache known = new InnerRowCache();
+  private final InnerRowCache known;
 
   public TreeMachine() {
-    this(TreeObserver.NONE);
+    this(TreeObserver.NONE, new InnerRowCache());
   }
 
+  /** The state machine of one of a node's replicas. */
   public TreeMachine(TreeObserver observer) {
+    this(observer, InnerRowCache.ofReplica());
+  }
+
+  private TreeMachine(TreeObserver observer, InnerRowCache known) {
+    this.known = known;
     this.observer = observer;
   }
 

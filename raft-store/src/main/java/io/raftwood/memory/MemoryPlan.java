@@ -30,7 +30,7 @@ public enum MemoryPlan {
   APPLY_WINDOWS(Scope.NODE, 3),
   SCRIPT_TEXTS(Scope.NODE, 1),
   COMPILED_SCRIPTS(Scope.NODE, 16),
-  TREE_CACHE(Scope.DATA_GROUP, 64),
+  TREE_CACHE(Scope.NODE, 64),
   WATCH_HISTORY(Scope.NODE, 32),
   /** One setting sizes both histories. */
   MIRRORED_HISTORY(Scope.NODE, WATCH_HISTORY::bytes),
@@ -76,7 +76,6 @@ public enum MemoryPlan {
   private enum Scope {
     NODE,
     PEER,
-    DATA_GROUP,
     /** A limit within the client memory. */
     CLIENTS
   }
@@ -100,11 +99,11 @@ public enum MemoryPlan {
     return ofHeap.applyAsLong(heap);
   }
 
-  /** How often this budget counts in the default cluster: three nodes and one data group. */
+  /** How often this budget counts in the default cluster of three nodes. */
   int count() {
     return switch (scope) {
       case CLIENTS -> 0;
-      case NODE, DATA_GROUP -> 1;
+      case NODE -> 1;
       case PEER -> 2;
     };
   }
