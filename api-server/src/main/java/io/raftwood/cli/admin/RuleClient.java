@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -21,7 +22,7 @@ record RuleClient(ApiClient calls, String path) {
 
   /** Begins a change, and returns the status once the cluster has made it or given it up. */
   JSONObject change(String request) {
-    JSONObject status = JSON.parseObject(calls.poll(path + "/" + request));
+    JSONObject status = JSON.parseObject(calls.post(path + "/" + request, Bytes.EMPTY));
     long begun = status.getLongValue("version");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     // Another node may respond from a cluster map that predates the change.

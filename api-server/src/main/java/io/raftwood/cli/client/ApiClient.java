@@ -63,15 +63,19 @@ public final class ApiClient {
    * so it is tried first from now on.
    */
   public String poll(String uri) {
-    ApiResponse reply = send(ApiRequest.post(uri, Target.CLUSTER, Retry.HEDGED));
+    return sendAndPreferResponder(ApiRequest.post(uri, Target.CLUSTER, Retry.HEDGED)).text();
+  }
+
+  private ApiResponse sendAndPreferResponder(ApiRequest request) {
+    ApiResponse reply = send(request);
     endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(reply.endpoint())));
-    return reply.text();
+    return reply;
   }
 
   /** Finds a node that responds, for a request that goes to one node at a time. */
   private void probe(Target target) {
     try {
-      send(ApiRequest.read("/livez", target));
+      sendAndPreferResponder(ApiRequest.read("/livez", target));
     } catch (CommandFailedException e) {
       // Rounds have used up the timeout. Without them, the request itself reports what is wrong.
       if (policy.repeatsRounds()) {

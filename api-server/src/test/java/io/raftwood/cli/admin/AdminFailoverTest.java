@@ -2,6 +2,8 @@ package io.raftwood.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
 import java.io.IOException;
@@ -39,6 +41,29 @@ class AdminFailoverTest {
     assertThat(posts).containsExactly(first);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"hash-tags on", "hash-tags off", "databases pin 1", "databases unpin 1"})
+  void aChangeOfTheSlotRuleIsNotSentAgain(String command) throws IOException {
+    String first = node(LOST);
+    CliRun run = CliRun.of(("admin " + command + " -e " + first + "," + node("")).split(" "));
+
+    assertThat(posts).containsExactly(first);
+    assertThat(run.exitCode()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"admin hash-tags off", "user rm ann"})
+  void aChangeGoesPastDeadAndFrozenNodes(String command) throws IOException {
+    String deadBehindProxy = serve(HttpExchange::close);
+    String frozen = serve(exchange -> {});
+    String live = node("");
+    String nodes = String.join(",", deadBehindProxy, frozen, live);
+    CliRun run = CliRun.of((command + " -e " + nodes).split(" "));
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(posts).containsExactly(live);
+  }
+
   @Test
   void aChangeThatWasNotExecutedGoesToEachNodeOnce() throws IOException {
     List<String> nodes = List.of(node("no-quorum"), node("not-ready"));
@@ -58,17 +83,9 @@ class AdminFailoverTest {
 
   /** A live node that fails each {@code POST} with {@code error}, unless that is empty. */
   private String node(String error) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-    String endpoint = "127.0.0.1:" + server.getAddress().getPort();
-    server.createContext(
-        "/",
+    return serve(
         exchange -> {
-          boolean post = exchange.getRequestMethod().equals("POST");
-          if (post) {
-            posts.add(endpoint);
-          }
-          if (!post || error.isEmpty()) {
+          if (!exchange.getRequestMethod().equals("POST") || error.isEmpty()) {
             exchange.sendResponseHeaders(200, 2);
             exchange.getResponseBody().write(new byte[] {'{', '}'});
           } else if (!error.equals(LOST)) {
@@ -76,6 +93,20 @@ class AdminFailoverTest {
             exchange.sendResponseHeaders(503, -1);
           }
           exchange.close();
+        });
+  }
+
+  private String serve(HttpHandler handler) throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    String endpoint = "127.0.0.1:" + server.getAddress().getPort();
+    server.createContext(
+        "/",
+        exchange -> {
+          if (exchange.getRequestMethod().equals("POST")) {
+            posts.add(endpoint);
+          }
+          handler.handle(exchange);
         });
     server.start();
     servers.add(server);
