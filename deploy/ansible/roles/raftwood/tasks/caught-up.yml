@@ -1,6 +1,6 @@
 ---
 # Every replica of every group is there, has a leader and is near the end of the log. raftwood_copying: a replica may still
-# be receiving its group.
+# be receiving its group. With cache.enabled: false, the cache's groups are listed but have no replicas.
 - name: Wait until every replica has caught up
   ansible.builtin.command:
     argv:
@@ -24,7 +24,8 @@
       nobody answers;
       {%- else -%}
       {%- set status = raftwood_status.stdout | from_json -%}
-      {%- for group in status.cluster.groups | map(attribute='name') -%}
+      {%- set running = status.replicas | map(attribute='group') | list -%}
+      {%- for group in status.cluster.groups | map(attribute='name') if group in running or group is not match('cache-') -%}
       {%- set replicas = status.replicas | selectattr('group', 'equalto', group) | list -%}
       {%- set top = replicas | map(attribute='commitIndex') | map('int') | max -%}
       {%- if replicas | map(attribute='role') | map('lower') | select('equalto', 'leader') | list | length != 1 -%}
