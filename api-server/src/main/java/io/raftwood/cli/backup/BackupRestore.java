@@ -121,7 +121,7 @@ final class BackupRestore {
 
   private void put(String id, Manifest.Part part, Bytes payload, int items) {
     ApiRequest request = request("put", id).with("family", part.family()).withBody(payload);
-    JSONObject counts = JSON.parseObject(session.send(request).body().toUtf8());
+    JSONObject counts = JSON.parseObject(session.send(request).text());
     written += counts.getLongValue("written");
     kept += counts.getLongValue("kept");
     expired += counts.getLongValue("expired");

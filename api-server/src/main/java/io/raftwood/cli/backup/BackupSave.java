@@ -72,7 +72,7 @@ final class BackupSave {
     facts.put("created", Instant.now().toString());
     facts.put("cluster", cluster.map());
     ApiRequest users = ApiRequest.read("/admin/users", Target.CLUSTER);
-    facts.put("users", JSON.parseArray(session.send(users).body().toUtf8()));
+    facts.put("users", JSON.parseArray(session.send(users).text()));
     return facts;
   }
 

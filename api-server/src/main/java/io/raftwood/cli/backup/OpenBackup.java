@@ -105,10 +105,10 @@ final class OpenBackup implements AutoCloseable {
     session.sendToEach(nodes, wait, node -> request("release"));
 
     List<JSONObject> revisions =
-        successes(held).map(response -> JSON.parseObject(response.body().toUtf8())).toList();
+        successes(held).map(response -> JSON.parseObject(response.text())).toList();
     views.clear();
     for (ApiResponse response : successes(opened).toList()) {
-      for (JSONObject view : JSON.parseArray(response.body().toUtf8()).toList(JSONObject.class)) {
+      for (JSONObject view : JSON.parseArray(response.text()).toList(JSONObject.class)) {
         String group = view.getString("group");
         if (revisions.stream()
             .anyMatch(told -> view.getLong("revision").equals(told.getLong(group)))) {

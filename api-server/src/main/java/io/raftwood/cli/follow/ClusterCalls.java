@@ -104,6 +104,6 @@ public record ClusterCalls(CommandSession session) {
   }
 
   private JSONObject get(String path) {
-    return JSON.parseObject(session.send(ApiRequest.read(path, Target.CLUSTER)).body().toUtf8());
+    return JSON.parseObject(session.send(ApiRequest.read(path, Target.CLUSTER)).text());
   }
 }

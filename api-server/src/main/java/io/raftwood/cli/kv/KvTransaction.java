@@ -62,7 +62,7 @@ final class KvTransaction implements Callable<Integer> {
     ApiRequest request = options.request("/txn", KvTarget.CLUSTER).withBody(Bytes.utf8(text()));
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), this::refusal);
-    String response = session.send(request).body().toUtf8();
+    String response = session.send(request).text();
     response.lines().forEach(session::line);
     session.end();
     return response.startsWith(HELD) ? ExitCode.OK : ExitCode.CONFLICT;

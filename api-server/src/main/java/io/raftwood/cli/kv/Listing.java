@@ -58,7 +58,7 @@ record Listing(
   }
 
   private static <T> T parsed(ApiResponse reply, Function<String, T> parser) {
-    T value = parser.apply(reply.body().toUtf8());
+    T value = parser.apply(reply.text());
     if (value == null) {
       throw new JSONException("the response is empty");
     }

@@ -77,7 +77,7 @@ final class PrefixDeletion {
     }
     ApiRequest batch = ApiRequest.read("/batch", selection.target());
     ApiResponse reply = session.send(batch.withBody(Bytes.utf8(calls.toString())));
-    reply.body().toUtf8().lines().map(JSON::parseObject).forEach(this::count);
+    reply.text().lines().map(JSON::parseObject).forEach(this::count);
   }
 
   /** Counts a deleted record; one that another client has deleted first is no error. */

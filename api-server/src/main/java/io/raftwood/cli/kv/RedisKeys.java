@@ -170,7 +170,7 @@ record RedisKeys(Function<ApiRequest, ApiResponse> sender, int database) {
   }
 
   private JSONObject json(ApiRequest request) {
-    return JSON.parseObject(sender.apply(request).body().toUtf8());
+    return JSON.parseObject(sender.apply(request).text());
   }
 
   private static List<Key> keys(JSONObject page) {

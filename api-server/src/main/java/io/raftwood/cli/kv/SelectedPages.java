@@ -92,7 +92,7 @@ final class SelectedPages {
   }
 
   private static JSONObject parsed(ApiResponse reply) {
-    JSONObject response = JSON.parseObject(reply.body().toUtf8());
+    JSONObject response = JSON.parseObject(reply.text());
     if (response == null) {
       throw new JSONException("the response is empty");
     }

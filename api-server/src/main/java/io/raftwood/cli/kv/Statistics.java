@@ -39,7 +39,7 @@ final class Statistics {
       try {
         ApiResponse reply =
             session.send(table.map(name -> request.withPlain("tb", name)).orElse(request));
-        print(peer, JSON.parse(reply.body().toUtf8()));
+        print(peer, JSON.parse(reply.text()));
         found = true;
       } catch (CommandFailedException e) {
         if (e.exitCode() == ExitCode.NOT_FOUND) {

@@ -104,7 +104,7 @@ final class ImportSink implements ItemSink {
             .with("family", 1)
             .with("rule", rule)
             .withBody(ArchivePage.encodeItems(items));
-    JSONObject counts = JSON.parseObject(session.send(request).body().toUtf8());
+    JSONObject counts = JSON.parseObject(session.send(request).text());
     written += counts.getLongValue("written");
     kept += counts.getLongValue("kept");
     expired += counts.getLongValue("expired");
@@ -121,8 +121,7 @@ final class ImportSink implements ItemSink {
         ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
             .with("tree_id", tree)
             .withBody(Bytes.wrap(entries.toByteArray()));
-    JSONObject counts =
-        JSON.parseObject(session.send(request).body().toUtf8()).getJSONObject("data");
+    JSONObject counts = JSON.parseObject(session.send(request).text()).getJSONObject("data");
     written += counts.getLongValue("inserted");
     kept += counts.getLongValue("existing");
     entries.reset();

@@ -71,7 +71,7 @@ final class TreeRefusals implements ApiRefusals {
   /** The error message in the response envelope. */
   private static String said(ApiResponse reply) {
     try {
-      JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
+      JSONObject envelope = JSON.parseObject(reply.text());
       String text = envelope == null ? "" : String.valueOf(envelope.get("data"));
       return text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text;
     } catch (JSONException e) {

@@ -29,7 +29,7 @@ final class TreeSession {
   /** Returns the envelope of the successful response. */
   JSONObject send(ApiRequest request) {
     ApiResponse reply = call.send(request);
-    JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
+    JSONObject envelope = JSON.parseObject(reply.text());
     if (envelope == null || !envelope.containsKey("data")) {
       throw new JSONException(reply.endpoint() + " returned a response that is not a DT envelope");
     }

@@ -15,7 +15,7 @@ public record ClusterConfig(SettingValues values) {
   public static final Setting<Optional<String>> NAME =
       SECTION.add(
           "cluster.name",
-          SettingTypes.optionalText(NameRule.NODE.text() + ", or empty", InitialNode::isName),
+          SettingTypes.optionalText(NameRule.NODE.text() + ", or empty", NameRule.NODE::allows),
           "",
           "Display name of the cluster. Nodes do not use it.");
 

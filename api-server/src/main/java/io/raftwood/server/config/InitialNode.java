@@ -12,7 +12,7 @@ import io.raftwood.bytes.NameRule;
 public record InitialNode(String name, Endpoint http, Endpoint raft) {
 
   public InitialNode {
-    if (!isName(name)) {
+    if (!NameRule.NODE.allows(name)) {
       throw new ConfigException("'" + name + "' is not a name of " + NameRule.NODE.text());
     }
   }
@@ -32,11 +32,6 @@ public record InitialNode(String name, Endpoint http, Endpoint raft) {
         text.substring(0, equals),
         Endpoint.parse(text.substring(equals + 1, slash)),
         Endpoint.parse(text.substring(slash + 1)));
-  }
-
-  /** Whether {@code text} can name a node. */
-  static boolean isName(String text) {
-    return NameRule.NODE.allows(text);
   }
 
   /** The form that {@link #parse} reads. */

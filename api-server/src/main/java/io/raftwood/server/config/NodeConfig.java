@@ -11,7 +11,7 @@ public record NodeConfig(SettingValues values) {
   public static final Setting<String> NAME =
       SECTION.add(
           "node.name",
-          SettingTypes.text(NameRule.NODE.text(), InitialNode::isName),
+          SettingTypes.text(NameRule.NODE.text(), NameRule.NODE::allows),
           "n1",
           "The node's name, unique in the cluster. It cannot be changed later.");
 

@@ -49,7 +49,7 @@ public record RedisConfig(SettingValues values) {
   public static final Setting<String> MASTER_NAME =
       SECTION.add(
           "redis.master-name",
-          SettingTypes.text(NameRule.NODE.text(), InitialNode::isName),
+          SettingTypes.text(NameRule.NODE.text(), NameRule.NODE::allows),
           "mymaster",
           "The name of the master on the Sentinel ports. Must be the same on all nodes.");
 
