@@ -53,7 +53,6 @@ public final class DevCommand implements Runnable {
   private static final Duration WATCH = Duration.ofMillis(300);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 
-  private final PortClaims claims = new PortClaims();
   private final CliContext context;
   private final NodeClient client = new NodeClient();
 
@@ -135,14 +134,15 @@ public final class DevCommand implements Runnable {
 
   @Override
   public void run() {
+    PortClaims claims = new PortClaims();
     try {
-      run(prepare());
+      run(prepare(claims), claims);
     } finally {
       claims.release();
     }
   }
 
-  private void run(DevCluster cluster) {
+  private void run(DevCluster cluster, PortClaims claims) {
     DevProcesses processes = new DevProcesses(context.launch().get());
     StopOnExit stopOnExit = new StopOnExit(cluster.nodes(), err());
     boolean left = false;
@@ -227,7 +227,7 @@ public final class DevCommand implements Runnable {
   }
 
   /** The cluster to start: the one in the directory, or a new one; its files are written. */
-  private DevCluster prepare() {
+  private DevCluster prepare(PortClaims claims) {
     Optional<DevCluster> old = DevCluster.open(dir());
     old.ifPresent(this::refuseRunning);
     Optional<DevCluster> discarded = old.filter(cluster -> fresh || !cluster.hasBegun());
