@@ -1,13 +1,17 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.Draining;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Collectors;
 
 /**
  * How many bytes this node may still write to each database while disks are full. A worker writes
@@ -33,11 +37,14 @@ final class WorkerAllowance {
     }
   }
 
-  /** Whether {@code command}, or a call of that transaction, may take jobs. */
+  /**
+   * Whether {@code command}, or a call of that transaction, may hand out jobs. A removal by name
+   * does not: a semaphore would earn far more by each {@code ZREM} than its {@code ZADD} costs.
+   */
   static boolean takesJobs(RedisCommand command) {
     return command instanceof RedisTransaction transaction
         ? transaction.calls().stream().anyMatch(WorkerAllowance::takesJobs)
-        : command.has(CommandFlag.TAKES_JOBS);
+        : command.has(CommandFlag.TAKES_JOBS) && command.repliesWithValue();
   }
 
   /** Notes the reply to a command that {@link #takesJobs}. */
@@ -46,7 +53,7 @@ final class WorkerAllowance {
       for (int i = 0; i < all.replies().size(); i++) {
         earn(transaction.calls().get(i), all.replies().get(i));
       }
-    } else {
+    } else if (takesJobs(command)) {
       Draining.jobs(command, reply)
           .map(jobs -> BYTES_PER_JOB + 2 * dataBytes(jobs))
           .ifPresent(
@@ -58,13 +65,23 @@ final class WorkerAllowance {
   /** Pays {@code cost} for {@code calls}, if a worker may send them and enough is left. */
   boolean spend(List<RedisCommand> calls, long cost) {
     int database = calls.get(0).database();
-    // A job goes from one place to another; a producer removes nothing.
-    boolean moves =
-        calls.stream()
-            .anyMatch(
-                call -> call.has(CommandFlag.TAKES_JOBS) || call.has(CommandFlag.REMOVES_ELEMENTS));
+    boolean moves = moves(calls);
     return calls.stream().allMatch(call -> call.database() == database && admits(call, moves))
         && bytes.getAndUpdate(database, old -> old >= cost ? old - cost : old) >= cost;
+  }
+
+  /** A job goes from one place to another. A producer removes nothing, or from its own queue. */
+  private static boolean moves(List<RedisCommand> calls) {
+    Set<Bytes> sources = keys(calls, CommandFlag.TAKES_JOBS);
+    return calls.stream().anyMatch(call -> call.has(CommandFlag.REMOVES_ELEMENTS))
+        || !sources.isEmpty() && Collections.disjoint(sources, keys(calls, CommandFlag.ENQUEUES));
+  }
+
+  private static Set<Bytes> keys(List<RedisCommand> calls, CommandFlag flag) {
+    return calls.stream()
+        .filter(call -> call.has(flag))
+        .flatMap(call -> RedisTransaction.keys(call).stream())
+        .collect(Collectors.toSet());
   }
 
   private static boolean admits(RedisCommand call, boolean moves) {

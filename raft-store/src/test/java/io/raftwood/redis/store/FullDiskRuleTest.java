@@ -120,10 +120,13 @@ class FullDiskRuleTest {
   }
 
   @Test
-  void clientsEarnByWhatScriptsCount() {
+  void clientsEarnByWhatScriptsCountExceptRemovalsByName() {
     assertThat(ALL)
         .filteredOn(FullDiskRuleTest::earns)
-        .isEqualTo(join(List.of(TAKING, TAKING_FROM_8)));
+        .isEqualTo(
+            join(List.of(TAKING, TAKING_FROM_8)).stream()
+                .filter(call -> !call.matches("(lrem|zrem|xack) .*"))
+                .toList());
   }
 
   @Test
@@ -148,7 +151,7 @@ class FullDiskRuleTest {
 
   @Test
   void writesThatFillAQueueOrPublishCanWakeAWorker() {
-    assertThat(ALL)
+    assertThat(join(List.of(ALL, calls("restore n 0 dump, restore-asking n 0 dump"))))
         .filteredOn(call -> Wakeups.kindOf(parse(call)).isPresent())
         .map(call -> call.split(" ", 2)[0])
         .hasSameElementsAs(
@@ -156,7 +159,8 @@ class FullDiskRuleTest {
                 """
             lpush, rpush, lpushx, rpushx, linsert, lmove, rpoplpush, blmove, brpoplpush, xadd, sort,
             copy, move, rename, renamenx, geoadd, geosearchstore, georadius, georadiusbymember,
-            zadd, zincrby, zrangestore, zunionstore, zinterstore, zdiffstore, publish, spublish"""));
+            zadd, zincrby, zrangestore, zunionstore, zinterstore, zdiffstore, publish, spublish,
+            restore, restore-asking"""));
   }
 
   private static boolean earns(String call) {

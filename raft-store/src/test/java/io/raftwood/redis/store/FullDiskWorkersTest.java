@@ -155,11 +155,12 @@ class FullDiskWorkersTest {
         "zpopmin z",
         "zpopmax z 2",
         "zmpop 1 z min",
-        "zrem z m",
-        "lrem l 1 m",
+        "zpopmin z 9223372036854775807",
+        "lmpop 2 empty l left count 9223372036854775807",
+        "bzmpop 0 2 empty z max count 9223372036854775807",
         "rpop blank"
       })
-  void aJobPaysHoweverItIsTaken(String take) {
+  void aJobPaysHoweverItIsPopped(String take) {
     call(0, take);
     assertThat(call(0, "set result 1")).isEqualTo(OOM);
 
@@ -189,6 +190,61 @@ class FullDiskWorkersTest {
 
     assertThat(multi(0, "lrem active 1 " + JOB, "rpush failed job"))
         .isEqualTo(new RedisReply.Array(List.of(ONE, ONE)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zadd semaphore 1 holder; zrem semaphore holder",
+        "zadd window 1 request, zcard window, zrem window request",
+        "lrem recent 0 page, lpush recent page",
+        "lpush capped line, rpop capped",
+        "lrem unique 0 job, lpush unique job; rpop unique"
+      })
+  void anApplicationCannotPayWithWhatItAddsItself(String round) {
+    int fitting = (int) WorkerAllowance.INITIAL_BYTES / 2048;
+    for (int i = 0; i < fitting; i++) {
+      Stream.of(round.split("; ")).forEach(calls -> multi(15, calls.split(", ")));
+      call(15, "set " + i + " " + "v".repeat(2048));
+    }
+    assertThat(call(15, "set more " + "v".repeat(2048))).isEqualTo(OOM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lpop queue 0",
+        "lpop queue -1",
+        "zpopmin z 0",
+        "zpopmin queue",
+        "rpoplpush queue z",
+        "xautoclaim queue g ann 0 0",
+        "xautoclaim s g ann 0 0 count -1",
+        "xautoclaim s g ann 0 0 count 9223372036854775807",
+        "xclaim s g ann 0 9-9 justid"
+      })
+  void aTakeThatFailsOrGetsNothingPaysForNothing(String line) {
+    redis.call("zadd", "z", "1", "m");
+    redis.call("xgroup", "create", "s", "g", "0", "mkstream");
+
+    assertThat(call(0, line)).isNotEqualTo(OOM);
+    assertThat(multi(0, "zrange z 0 -1", line)).isInstanceOf(RedisReply.Array.class);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    assertThat(
+            eval("redis.pcall('%s') redis.call('set', 'k', 1)".formatted(line.replace(" ", "','"))))
+        .isEqualTo(OOM);
+  }
+
+  @Test
+  void aWatchedTakePaysOnlyIfItRuns() {
+    RedisTransaction.Watched queue = new RedisTransaction.Watched(0, Bytes.utf8("queue"));
+    long revision = ((RedisReply.Number) execute(queue.revision())).number();
+    List<RedisCommand> pop = List.of(parse(0, "rpop", "queue"));
+
+    execute(new RedisTransaction(Map.of(queue, revision + 1), pop));
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    execute(new RedisTransaction(Map.of(queue, revision), pop));
+    assertThat(call(0, "set result 1")).isEqualTo(RedisReply.OK);
   }
 
   @Test
