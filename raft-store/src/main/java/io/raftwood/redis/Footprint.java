@@ -80,14 +80,21 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
   /** The database that a {@code MOVE} or {@code COPY} names; otherwise {@code selected}. */
   public static int targetOf(List<Bytes> arguments, int selected) {
     int target = selected;
-    if (is("move", arguments.get(0))) {
-      target = databaseOr(selected, arguments.get(2));
-    } else if (is("copy", arguments.get(0))) {
-      for (int at = COPY_OPTIONS; at + 1 < arguments.size(); at++) {
-        target = is("db", arguments.get(at)) ? databaseOr(selected, arguments.get(at + 1)) : target;
-      }
+    for (int at : databasePositions(arguments)) {
+      target = databaseOr(selected, arguments.get(at));
     }
     return target;
+  }
+
+  /** The positions of the {@code arguments} that name a database. */
+  public static List<Integer> databasePositions(List<Bytes> arguments) {
+    if (is("copy", arguments.get(0))) {
+      return IntStream.range(COPY_OPTIONS + 1, arguments.size())
+          .filter(at -> is("db", arguments.get(at - 1)))
+          .boxed()
+          .toList();
+    }
+    return is("move", arguments.get(0)) ? List.of(2) : List.of();
   }
 
   /** The command itself refuses an argument that is no database. */

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Parses the replication stream into changes. Not thread-safe. */
 final class ChangeReader {
@@ -101,7 +100,7 @@ final class ChangeReader {
     if (!followed && scope.hasAllDatabases()) {
       throw RedisSyntaxException.of("Raftwood has no database " + database);
     }
-    for (int at : destinations(verb, command)) {
+    for (int at : Footprint.databasePositions(command)) {
       if (follows(command.get(at)) != followed) {
         throw RedisSyntaxException.of("only one of its databases is followed");
       }
@@ -113,22 +112,10 @@ final class ChangeReader {
     return scope.databases().containsKey((int) Arguments.number(number));
   }
 
-  /** The positions of the arguments that name a database. */
-  private static int[] destinations(String verb, List<Bytes> command) {
-    return switch (verb) {
-      case "move" -> new int[] {2};
-      case "copy" ->
-          IntStream.range(4, command.size())
-              .filter(at -> Arguments.lower(command.get(at - 1)).equals("db"))
-              .toArray();
-      default -> new int[0];
-    };
-  }
-
   private Optional<SourceChange.Write> writeOf(List<Bytes> rewritten) {
     List<Bytes> command = new ArrayList<>(rewritten);
     String verb = command.get(0).toUtf8();
-    for (int at : destinations(verb, command)) {
+    for (int at : Footprint.databasePositions(command)) {
       command.set(
           at,
           Bytes.utf8(scope.databases().get((int) Arguments.number(command.get(at))).toString()));

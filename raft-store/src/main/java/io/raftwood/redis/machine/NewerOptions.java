@@ -1,5 +1,7 @@
 package io.raftwood.redis.machine;
 
+import static io.raftwood.level.Feature.NEWER_COMMANDS;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisReply;
@@ -22,8 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Options that commands have gained at feature level 7. A request with such an option has an entry
- * of its own in the command table. Other requests keep their encoding, and below that level their
+ * Options that commands have gained at a later level. A request with such an option has an entry of
+ * its own in the command table. Other requests keep their encoding, and below that level their
  * errors.
  */
 final class NewerOptions {
@@ -32,9 +34,10 @@ final class NewerOptions {
 
   private static final Map<String, Option> BY_COMMAND =
       Stream.of(
-              option(ConditionalCommands.SET, ConditionalCommands::hasCondition),
-              option(StreamReadCommands.XREAD, StreamRead::asksForLastEntry),
+              option(NEWER_COMMANDS, ConditionalCommands.SET, ConditionalCommands::hasCondition),
+              option(NEWER_COMMANDS, StreamReadCommands.XREAD, StreamRead::asksForLastEntry),
               option(
+                  NEWER_COMMANDS,
                   CommandSpec.read("hscan", -3, NewerOptions::scanFields),
                   arguments -> withValues(arguments).size() < arguments.size()),
               rankWithScore("zrank", false),
@@ -45,8 +48,8 @@ final class NewerOptions {
 
   private NewerOptions() {}
 
-  private static Option option(CommandSpec spec, Predicate<List<Bytes>> isUsed) {
-    return new Option(spec.since(Feature.NEWER_COMMANDS.level()), isUsed);
+  private static Option option(Feature feature, CommandSpec spec, Predicate<List<Bytes>> isUsed) {
+    return new Option(spec.since(feature.level()), isUsed);
   }
 
   /** The entry for {@code arguments}, if they have a newer option that {@code level} allows. */
@@ -64,6 +67,7 @@ final class NewerOptions {
 
   private static Option rankWithScore(String name, boolean backward) {
     return option(
+        NEWER_COMMANDS,
         CommandSpec.read(name, -3, (context, arguments) -> rank(context, arguments, backward)),
         arguments -> arguments.size() > 3);
   }

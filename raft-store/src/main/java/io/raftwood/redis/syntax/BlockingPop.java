@@ -7,6 +7,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * The arguments of a blocking command on lists or sorted sets.
@@ -19,21 +20,21 @@ import java.util.OptionalLong;
  */
 public record BlockingPop(
     List<Bytes> sources, End end, OptionalLong count, Optional<Target> target, long timeoutMillis) {
-  /** The signatures of the blocking pops. */
-  public static final List<CommandSignature> POPS =
-      List.of(
-          new CommandSignature("blpop", -3, true, 1, -2, 1),
-          new CommandSignature("brpop", -3, true, 1, -2, 1),
-          new CommandSignature("bzpopmin", -3, true, 1, -2, 1),
-          new CommandSignature("bzpopmax", -3, true, 1, -2, 1),
-          new CommandSignature("blmpop", -5, true, 0, 0, 0, 2),
-          new CommandSignature("bzmpop", -5, true, 0, 0, 0, 2));
+  /** A blocking command, and how its arguments are read. */
+  public record Syntax(
+      CommandSignature form, boolean moves, Function<Arguments, BlockingPop> reader) {}
 
-  /** The signatures of the blocking moves. */
-  public static final List<CommandSignature> MOVES =
+  /** The command table has an entry for each. */
+  public static final List<Syntax> ALL =
       List.of(
-          new CommandSignature("blmove", 6, true, 1, 2, 1),
-          new CommandSignature("brpoplpush", 4, true, 1, 2, 1));
+          ofOne("blpop", End.LEFT),
+          ofOne("brpop", End.RIGHT),
+          ofOne("bzpopmin", End.MIN),
+          ofOne("bzpopmax", End.MAX),
+          ofSeveral("blmpop", ObjectType.LIST),
+          ofSeveral("bzmpop", ObjectType.SORTED_SET),
+          ofMove("blmove", 6, true),
+          ofMove("brpoplpush", 4, false));
 
   /** An end of a list or a sorted set. Ordinals are part of the format of receipts. */
   public enum End {
@@ -56,8 +57,7 @@ public record BlockingPop(
   public record Target(Bytes key, End end) {}
 
   /**
-   * Reads a call of one of {@link #POPS} or {@link #MOVES}, which has as many arguments as its
-   * arity says.
+   * Reads a call of one of {@link #ALL}, which has as many arguments as its arity says.
    *
    * @throws RedisSyntaxException when the arguments are invalid
    */
@@ -67,17 +67,26 @@ public record BlockingPop(
 
   /** Like {@link #parse}, but for arguments that are positioned after the name. */
   public static BlockingPop read(Arguments arguments) {
-    return switch (arguments.name()) {
-      case "blpop" -> one(arguments, End.LEFT);
-      case "brpop" -> one(arguments, End.RIGHT);
-      case "bzpopmin" -> one(arguments, End.MIN);
-      case "bzpopmax" -> one(arguments, End.MAX);
-      case "blmpop" -> several(arguments, ObjectType.LIST);
-      case "bzmpop" -> several(arguments, ObjectType.SORTED_SET);
-      case "blmove" -> move(arguments, true);
-      case "brpoplpush" -> move(arguments, false);
-      default -> throw arguments.syntaxError();
-    };
+    for (Syntax syntax : ALL) {
+      if (syntax.form().name().equals(arguments.name())) {
+        return syntax.reader().apply(arguments);
+      }
+    }
+    throw arguments.syntaxError();
+  }
+
+  private static Syntax ofOne(String name, End end) {
+    return new Syntax(new CommandSignature(name, -3, true, 1, -2, 1), false, in -> one(in, end));
+  }
+
+  private static Syntax ofSeveral(String name, ObjectType type) {
+    return new Syntax(
+        new CommandSignature(name, -5, true, 0, 0, 0, 2), false, in -> several(in, type));
+  }
+
+  private static Syntax ofMove(String name, int arity, boolean namesEnds) {
+    return new Syntax(
+        new CommandSignature(name, arity, true, 1, 2, 1), true, in -> move(in, namesEnds));
   }
 
   public List<Bytes> keys() {

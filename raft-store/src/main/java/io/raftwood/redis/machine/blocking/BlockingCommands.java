@@ -11,7 +11,6 @@ import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.list.QueueCommands;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.BlockingPop;
-import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,17 +21,16 @@ import java.util.stream.Stream;
  */
 public final class BlockingCommands {
   public static final List<CommandSpec> ALL =
-      Stream.concat(
-              BlockingPop.POPS.stream().map(BlockingCommands::blocking),
-              BlockingPop.MOVES.stream().map(form -> blocking(form).with(CommandFlag.FILLS_QUEUE)))
-          .toList();
+      BlockingPop.ALL.stream().map(BlockingCommands::blocking).toList();
 
   private BlockingCommands() {}
 
-  private static CommandSpec blocking(CommandSignature form) {
-    return QueueCommands.popping(CommandSpec.of(form, BlockingCommands::run))
-        .withKeys(call -> BlockingPop.parse(call).keys())
-        .with(CommandFlag.BLOCKING);
+  private static CommandSpec blocking(BlockingPop.Syntax syntax) {
+    CommandSpec spec =
+        QueueCommands.popping(CommandSpec.of(syntax.form(), BlockingCommands::run))
+            .withKeys(call -> BlockingPop.parse(call).keys())
+            .with(CommandFlag.BLOCKING);
+    return syntax.moves() ? spec.with(CommandFlag.FILLS_QUEUE) : spec;
   }
 
   private static RedisReply run(CommandContext context, Arguments arguments) {
