@@ -87,17 +87,7 @@ public final class TortureCommand implements Callable<Integer> {
               + " writes (default with --power-cuts); or 'all' but level and large")
   private List<String> workloads = new ArrayList<>();
 
-  @Option(
-      names = "--fault",
-      split = ",",
-      paramLabel = "NAME",
-      description = "faults to inject, see docs/internals/torture.md; or 'none' (default: all)")
-  private List<String> faults = new ArrayList<>();
-
-  @Option(
-      names = "--every-fault",
-      description = "go on after --duration until every fault has struck; undecided if one cannot")
-  private boolean everyFault;
+  @Mixin private FaultOptions faults = new FaultOptions();
 
   @Option(
       names = "--duration",
@@ -239,9 +229,9 @@ public final class TortureCommand implements Callable<Integer> {
   /** Three nodes find most bugs at the least cost; some bugs need a node outside the group. */
   private int nodes(long one) {
     int needed =
-        (faults.isEmpty() ? List.<FaultKind>of() : kinds())
+        (faults.names.isEmpty() ? List.<FaultKind>of() : kinds())
             .stream().mapToInt(FaultKind::nodes).max().orElse(0);
-    int usual = faults.isEmpty() && one % WITH_SPARE == 0 ? NODES + 1 : NODES;
+    int usual = faults.names.isEmpty() && one % WITH_SPARE == 0 ? NODES + 1 : NODES;
     return nodes.orElse(Math.max(usual, needed));
   }
 
@@ -252,7 +242,7 @@ public final class TortureCommand implements Callable<Integer> {
       return new TorturePlan(
           names,
           kinds(),
-          everyFault,
+          faults.every,
           Duration.ofSeconds(seconds),
           rest(),
           diskOptions.cuts,
@@ -280,7 +270,7 @@ public final class TortureCommand implements Callable<Integer> {
     if (diskOptions.cuts < 0 || diskOptions.cuts > 10_000 || diskOptions.writes < 1) {
       throw new IllegalArgumentException("--power-cuts or --writes is out of range");
     }
-    if (diskOptions.cuts > 0 && !faults.isEmpty()) {
+    if (diskOptions.cuts > 0 && !faults.names.isEmpty()) {
       throw new IllegalArgumentException("--power-cuts cannot be combined with --fault");
     }
   }
@@ -319,12 +309,12 @@ public final class TortureCommand implements Callable<Integer> {
     if (diskOptions.cuts > 0) {
       return List.of(FaultKind.POWER_CUT);
     }
-    if (faults.equals(List.of("none"))) {
+    if (faults.names.equals(List.of("none"))) {
       return List.of();
     }
-    return faults.isEmpty()
+    return faults.names.isEmpty()
         ? List.of(FaultKind.values())
-        : faults.stream().map(FaultKind::named).toList();
+        : faults.names.stream().map(FaultKind::named).toList();
   }
 
   private List<Long> seeds() {
