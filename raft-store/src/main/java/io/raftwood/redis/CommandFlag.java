@@ -62,6 +62,12 @@ public enum CommandFlag {
 
   /** The command does not use the selected database, so its user need not have that. */
   NO_DATABASE,
+  /** The argument after the key names the database that the key goes to. */
+  DATABASE_ARGUMENT,
+
+  /** An option {@code DB} after two keys names the database of the second. */
+  DATABASE_OPTION,
+
   /** The command is sent to every data group. */
   ALL_GROUPS,
   /**

@@ -32,7 +32,7 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
     int database = command.database();
     if (command instanceof GenericCommand generic) {
       return new Footprint(
-          keysOf(generic.invocation().arguments(), database, generic.keys()),
+          keysOf(generic.flags(), generic.invocation().arguments(), database, generic.keys()),
           wholeDatabasesOf(generic),
           database);
     }
@@ -68,8 +68,9 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
   /**
    * The {@code keys} among a call's checked {@code arguments}, and the target of a {@code MOVE}.
    */
-  public static List<DatabaseKey> keysOf(List<Bytes> arguments, int selected, List<Bytes> keys) {
-    int target = targetOf(arguments, selected);
+  public static List<DatabaseKey> keysOf(
+      Set<CommandFlag> flags, List<Bytes> arguments, int selected, List<Bytes> keys) {
+    int target = targetOf(flags, arguments, selected);
     return target == selected
         ? in(selected, keys)
         : List.of(
@@ -78,23 +79,23 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
   }
 
   /** The database that a {@code MOVE} or {@code COPY} names; otherwise {@code selected}. */
-  public static int targetOf(List<Bytes> arguments, int selected) {
+  public static int targetOf(Set<CommandFlag> flags, List<Bytes> arguments, int selected) {
     int target = selected;
-    for (int at : databasePositions(arguments)) {
+    for (int at : databasePositions(flags, arguments)) {
       target = databaseOr(selected, arguments.get(at));
     }
     return target;
   }
 
   /** The positions of the {@code arguments} that name a database. */
-  public static List<Integer> databasePositions(List<Bytes> arguments) {
-    if (is("copy", arguments.get(0))) {
+  public static List<Integer> databasePositions(Set<CommandFlag> flags, List<Bytes> arguments) {
+    if (flags.contains(CommandFlag.DATABASE_OPTION)) {
       return IntStream.range(COPY_OPTIONS + 1, arguments.size())
           .filter(at -> is("db", arguments.get(at - 1)))
           .boxed()
           .toList();
     }
-    return is("move", arguments.get(0)) ? List.of(2) : List.of();
+    return flags.contains(CommandFlag.DATABASE_ARGUMENT) ? List.of(2) : List.of();
   }
 
   /** The command itself refuses an argument that is no database. */

@@ -100,7 +100,7 @@ final class ChangeReader {
     if (!followed && scope.hasAllDatabases()) {
       throw RedisSyntaxException.of("Raftwood has no database " + database);
     }
-    for (int at : Footprint.databasePositions(command)) {
+    for (int at : Footprint.databasePositions(CommandTable.flags(command), command)) {
       if (follows(command.get(at)) != followed) {
         throw RedisSyntaxException.of("only one of its databases is followed");
       }
@@ -115,7 +115,7 @@ final class ChangeReader {
   private Optional<SourceChange.Write> writeOf(List<Bytes> rewritten) {
     List<Bytes> command = new ArrayList<>(rewritten);
     String verb = command.get(0).toUtf8();
-    for (int at : Footprint.databasePositions(command)) {
+    for (int at : Footprint.databasePositions(CommandTable.flags(command), command)) {
       command.set(
           at,
           Bytes.utf8(scope.databases().get((int) Arguments.number(command.get(at))).toString()));

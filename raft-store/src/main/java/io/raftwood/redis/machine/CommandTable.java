@@ -175,6 +175,13 @@ public final class CommandTable {
     return find(arguments).orElseThrow().keyFinder().apply(arguments);
   }
 
+  /**
+   * The flags in the entry of the command that {@code arguments} ask for; none if it has no entry.
+   */
+  public static Set<CommandFlag> flags(List<Bytes> arguments) {
+    return find(arguments).map(CommandSpec::flags).orElse(Set.of());
+  }
+
   /** How the command {@code name}, in lower case, is replayed from a replication stream. */
   public static Replay replay(String name) {
     return BY_NAME.containsKey(name) ? BY_NAME.get(name).replay() : Replay.WHOLE;

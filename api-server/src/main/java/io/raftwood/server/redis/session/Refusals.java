@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.CommandFlag;
@@ -10,7 +11,9 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.client.access.ConnectionUser;
+import java.util.List;
 import java.util.Optional;
 
 /** The authentication and permission checks of commands. Pure functions. */
@@ -80,8 +83,9 @@ public final class Refusals {
     if (call.has(CommandFlag.NO_DATABASE)) {
       return Optional.empty();
     }
-    return ofDatabase(user, selected)
-        .or(() -> ofDatabase(user, Footprint.targetOf(call.request().arguments(), selected)));
+    List<Bytes> arguments = call.request().arguments();
+    int target = Footprint.targetOf(CommandTable.flags(arguments), arguments, selected);
+    return ofDatabase(user, selected).or(() -> ofDatabase(user, target));
   }
 
   static Optional<RedisReply.Error> ofDatabase(ConnectionUser user, int database) {

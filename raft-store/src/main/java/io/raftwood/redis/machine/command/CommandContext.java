@@ -147,7 +147,7 @@ public final class CommandContext {
         () -> {
           account().memory().beginCall();
           RedisSyntax.check(spec.form(), arguments);
-          Footprint.keysOf(arguments, database, spec.keyFinder().apply(arguments))
+          Footprint.keysOf(spec.flags(), arguments, database, spec.keyFinder().apply(arguments))
               .forEach(this::requireInGroup);
           if (spec.form().writes()) {
             beginWrite(spec, arguments);

@@ -1,5 +1,7 @@
 package io.raftwood.redis.machine.key;
 
+import static io.raftwood.redis.CommandFlag.DATABASE_ARGUMENT;
+import static io.raftwood.redis.CommandFlag.DATABASE_OPTION;
 import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
 
 import io.raftwood.bytes.Bytes;
@@ -26,10 +28,13 @@ public final class DatabaseCommands {
   /** Logged as a generic command only between two databases; see {@link #parseCopy}. */
   private static final CommandSpec COPY =
       CommandSpec.of(new CommandSignature("copy", -3, true, 1, 2, 1), DatabaseCommands::copy)
-          .with(FILLS_QUEUE);
+          .with(FILLS_QUEUE, DATABASE_OPTION);
 
   public static final List<CommandSpec> ALL =
-      List.of(COPY, CommandSpec.write("move", 3, DatabaseCommands::move).with(FILLS_QUEUE));
+      List.of(
+          COPY,
+          CommandSpec.write("move", 3, DatabaseCommands::move)
+              .with(FILLS_QUEUE, DATABASE_ARGUMENT));
 
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
