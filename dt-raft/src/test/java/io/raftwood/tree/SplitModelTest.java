@@ -31,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A group that splits twice under writes shows, all the time, what a model shows: a group that
  * never split, and only ever got the writes of those slots.
  */
+@Tag("compute")
 class SplitModelTest {
   private final Map<SlotRange, SplitGroup> models = new LinkedHashMap<>();
   private SplittableRandom random;

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class GapsTest {
   }
 
   @Test
+  @Tag("compute")
   void tabletsBatchesAndOldSnapshotsShowWhatAModelHas() {
     NavigableSet<Integer> model = new TreeSet<>(IntStream.range(0, ROWS).boxed().toList());
     for (int round = 0; round < 40; round++) {
