@@ -35,6 +35,7 @@ import io.raftwood.server.route.DirectoryLocator;
 import io.raftwood.server.route.QueryCost;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import java.nio.file.Path;
@@ -81,7 +82,9 @@ final class NodeReplication implements AutoCloseable {
     data = DataDirectory.open(directory, self, ServerNode.STATE_ENTRIES);
     tablets =
         new RocksDbTabletStore(
-            directory.resolve(ServerNode.TABLETS), ConfigTranslation.storage(config.storage()));
+            directory.resolve(ServerNode.TABLETS),
+            ConfigTranslation.storage(config.storage()),
+            new DiskReads(config.storage().readThreads()));
     runtime =
         new JRaftRuntime(
             ConfigTranslation.address(config.raft().endpoint()),

@@ -21,6 +21,11 @@ public interface Tablet extends StorageView, AutoCloseable {
   /** The generation, from 0, +1 for each installed snapshot. */
   long generation();
 
+  /** The reads of the disk, which all tablets of a store share. */
+  default DiskReads disk() {
+    return DiskReads.INLINE;
+  }
+
   /** An empty batch over the present state. */
   StorageBatch newBatch();
 

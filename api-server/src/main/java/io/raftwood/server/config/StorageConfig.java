@@ -56,6 +56,19 @@ public record StorageConfig(SettingValues values) {
     return values.get(BACKGROUND_THREADS);
   }
 
+  public static final Setting<Integer> READ_THREADS =
+      SECTION.add(
+          "storage.read-threads",
+          SettingTypes.integer(0, 1024),
+          "32",
+          "Reads in flight on a slow disk: so many for queries that miss the caches, as many for"
+              + " apply's read-ahead, and a quarter as many for scans. With 0, each thread waits"
+              + " for its own reads.");
+
+  public int readThreads() {
+    return values.get(READ_THREADS);
+  }
+
   public static final Setting<Boolean> BLOB_FILES =
       SECTION.add(
           "storage.blob-files",

@@ -5,6 +5,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -14,16 +15,21 @@ import org.rocksdb.Slice;
 /** A RocksDB iterator that stays in a range, with what it needs for that. Not thread-safe. */
 final class BoundedIterator implements AutoCloseable {
   private final List<Slice> bounds = new ArrayList<>(2);
+  private final RocksDB db;
+  private final Reading reading;
   private final ReadOptions options;
   private final RocksIterator iterator;
 
   /** On no entry yet. */
-  BoundedIterator(RocksDB db, ReadOptions base, KeyRange range) {
-    options = new ReadOptions(base);
+  BoundedIterator(RocksDB db, Reading reading, KeyRange range) {
+    this.db = db;
+    this.reading = reading;
+    options = new ReadOptions(reading.options());
     if (!range.from().isEmpty()) {
       options.setIterateLowerBound(bound(range.from()));
     }
     range.to().ifPresent(to -> options.setIterateUpperBound(bound(to)));
+    Reading.begin(db);
     iterator = db.newIterator(options);
   }
 
@@ -38,11 +44,14 @@ final class BoundedIterator implements AutoCloseable {
   }
 
   /**
-   * Whether it is on an entry.
+   * Makes {@code move}, and returns whether it is on an entry then.
    *
    * @throws StorageException if a damaged block ended it: only its status tells that from the end
    */
-  boolean onEntry() {
+  boolean move(Consumer<RocksIterator> move) {
+    long began = System.nanoTime();
+    move.accept(iterator);
+    reading.end(db, began);
     if (iterator.isValid()) {
       return true;
     }
@@ -50,7 +59,7 @@ final class BoundedIterator implements AutoCloseable {
       iterator.status();
       return false;
     } catch (RocksDBException e) {
-      throw new StorageException("cannot scan", e);
+      throw new StorageException("cannot scan", Reading.unlessMiss(e));
     }
   }
 

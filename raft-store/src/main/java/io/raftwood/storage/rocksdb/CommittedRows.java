@@ -2,7 +2,9 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.ChangedRows;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
@@ -26,6 +28,7 @@ final class CommittedRows {
   private static final int BATCH_HEADER_BYTES = 12;
   private static final int DELETION = 0;
   private static final int PUT = 1;
+  private static final Optional<Bytes> UNBUFFERED = Optional.of(Bytes.EMPTY);
 
   private final RocksDB db;
   private final SharedResources shared;
@@ -81,35 +84,30 @@ final class CommittedRows {
     }
   }
 
+  /**
+   * Only the buffers are read at one moment. If they lack the row, RocksDB had the newest one then,
+   * so a commit need neither wait for that read nor make it start over.
+   */
+  @SuppressWarnings({"OptionalEquality", "ReferenceEquality"}) // A row could equal the marker.
   private Optional<Bytes> getSmall(Bytes key) throws RocksDBException {
     long before = commits.tryOptimisticRead();
-    if (before != 0) {
-      Optional<Bytes> found = find(key);
-      if (commits.validate(before)) {
-        return found;
+    Optional<Bytes> found = before == 0 ? UNBUFFERED : buffered(key);
+    if (!commits.validate(before)) {
+      if (passing) {
+        return stored(key);
+      }
+      long reading = commits.readLock();
+      try {
+        found = buffered(key);
+      } finally {
+        commits.unlockRead(reading);
       }
     }
-    if (passing) {
-      return stored(key);
-    }
-    long reading = commits.readLock();
-    try {
-      return find(key);
-    } finally {
-      commits.unlockRead(reading);
-    }
+    return found == UNBUFFERED ? cache.get(owner, key, this::stored) : found;
   }
 
-  private Optional<Bytes> find(Bytes key) throws RocksDBException {
-    return unwritten.get(key, this::findLeaving);
-  }
-
-  private Optional<Bytes> findLeaving(Bytes key) throws RocksDBException {
-    return leaving.get(key, this::findWritten);
-  }
-
-  private Optional<Bytes> findWritten(Bytes key) throws RocksDBException {
-    return cache.get(owner, key, this::stored);
+  private Optional<Bytes> buffered(Bytes key) {
+    return unwritten.get(key, same -> leaving.get(same, absent -> UNBUFFERED));
   }
 
   private Optional<Bytes> stored(Bytes key) throws RocksDBException {
@@ -143,6 +141,7 @@ final class CommittedRows {
   void commit(ChangedRows changes) throws RocksDBException {
     Extent extent = new Extent(changes);
     if (extent.isLarge()) {
+      shared.reading().disk().noteValue(extent.longest);
       pass(changes);
       return;
     }
@@ -211,11 +210,12 @@ final class CommittedRows {
    * @return the stamp of a moment when RocksDB had all; 0 if there were more meanwhile
    */
   long write() throws RocksDBException {
-    long reading = commits.readLock();
+    long reading = readLock();
     if (unwritten.changes() == 0 && leaving == none) {
       return commits.tryConvertToOptimisticRead(reading);
     }
     commits.unlockRead(reading);
+    avoidWriteStall();
     synchronized (writing) {
       if (leaving != none) {
         // An earlier write of these rows failed; later rows must not overtake them.
@@ -227,6 +227,22 @@ final class CommittedRows {
       unwritten = new UnwrittenRows(shared.unwritten());
       commits.unlockWrite(stamp);
       return writeLeaving();
+    }
+  }
+
+  private long readLock() throws RocksDBException {
+    if (passing) {
+      avoidWriteStall();
+    }
+    return commits.readLock();
+  }
+
+  /** In a write stall, to wait for a write to RocksDB is to wait for the disk. */
+  private void avoidWriteStall() throws RocksDBException {
+    if (DiskReads.isCacheOnly()
+        && (db.getLongProperty("rocksdb.is-write-stopped") > 0
+            || db.getLongProperty("rocksdb.actual-delayed-write-rate") > 0)) {
+      throw new CacheMissException();
     }
   }
 
@@ -245,7 +261,7 @@ final class CommittedRows {
 
   /** Writes the buffer to RocksDB if it may hold a row in {@code range}. */
   void write(KeyRange range) throws RocksDBException {
-    long reading = commits.readLock();
+    long reading = readLock();
     boolean wanted = unwritten.mayHave(range) || leaving.mayHave(range);
     commits.unlockRead(reading);
     if (wanted) {
@@ -260,8 +276,9 @@ final class CommittedRows {
    * @return empty if RocksDB has to know the rows in the range first
    */
   Optional<StorageCursor> first(
-      KeyRange range, boolean backward, int least, Function<KeyRange, StorageCursor> stored) {
-    long reading = commits.readLock();
+      KeyRange range, boolean backward, int least, Function<KeyRange, StorageCursor> stored)
+      throws RocksDBException {
+    long reading = readLock();
     try {
       return UnwrittenStart.read(range, backward, least, leaving, unwritten)
           .map(

@@ -2,7 +2,6 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.storage.Gaps;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
@@ -10,19 +9,19 @@ import org.rocksdb.Snapshot;
 final class Moment {
   private final RocksDB db;
   private final Snapshot snapshot;
-  private final ReadOptions options;
+  private final Reading options;
   private final AtomicInteger users = new AtomicInteger(1);
 
   /** Gaps found by this snapshot's scans: under writes, the tablet's gaps help only later ones. */
   private final Gaps gaps = new Gaps();
 
-  Moment(RocksDB db, ReadOptions base) {
+  Moment(RocksDB db, Reading base) {
     this.db = db;
     snapshot = db.getSnapshot();
-    options = new ReadOptions(base).setSnapshot(snapshot);
+    options = base.at(snapshot);
   }
 
-  ReadOptions options() {
+  Reading options() {
     return options;
   }
 

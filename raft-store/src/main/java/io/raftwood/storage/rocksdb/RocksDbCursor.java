@@ -2,16 +2,19 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.Arrays;
-import org.rocksdb.ReadOptions;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksIterator;
 
 /** Walks a range of one database with one iterator. */
 final class RocksDbCursor implements StorageCursor {
 
   private final boolean backward;
+  private final DiskReads disk;
   private final BoundedIterator iterator;
 
   /** Native code fills an array in half of the time that it needs to make one. */
@@ -21,11 +24,12 @@ final class RocksDbCursor implements StorageCursor {
   private boolean ended;
   private boolean closed;
 
-  RocksDbCursor(RocksDB db, ReadOptions base, KeyRange range, boolean backward) {
+  RocksDbCursor(RocksDB db, Reading reading, KeyRange range, boolean backward) {
+    disk = reading.disk();
 
     this.backward = backward;
     ended = range.isEmpty();
-    iterator = new BoundedIterator(db, base, range);
+    iterator = new BoundedIterator(db, reading, range);
   }
 
   @Override
@@ -33,36 +37,24 @@ final class RocksDbCursor implements StorageCursor {
     if (closed || ended) {
       return false;
     }
-    move();
-    ended = !iterator.onEntry();
-    return !ended;
+    if (started) {
+      return move(backward ? RocksIterator::prev : RocksIterator::next);
+    }
+    started = true;
+    return move(backward ? RocksIterator::seekToLast : RocksIterator::seekToFirst);
   }
 
   @Override
   public boolean skipTo(Bytes least) {
     demandEntry();
-    iterator.raw().seek(least.unsafeArray());
-    ended = !iterator.onEntry();
+    return move(raw -> raw.seek(least.unsafeArray()));
+  }
+
+  private boolean move(Consumer<RocksIterator> move) {
+    // If the move throws, the iterator is on no entry.
+    ended = true;
+    ended = !iterator.move(move);
     return !ended;
-  }
-
-  private void move() {
-    if (!started) {
-      started = true;
-      seek();
-    } else if (backward) {
-      iterator.raw().prev();
-    } else {
-      iterator.raw().next();
-    }
-  }
-
-  private void seek() {
-    if (backward) {
-      iterator.raw().seekToLast();
-    } else {
-      iterator.raw().seekToFirst();
-    }
   }
 
   @Override
@@ -77,6 +69,7 @@ final class RocksDbCursor implements StorageCursor {
     demandEntry();
     int length = iterator.raw().value(small);
     if (length > StoredValues.SMALL_BYTES) {
+      disk.noteValue(length);
       MemoryMeter.useValue(length);
     }
     return Bytes.wrap(

@@ -9,8 +9,8 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.UseGate;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -88,30 +88,25 @@ final class RocksDbSnapshot implements StorageSnapshot {
   private Neighbours byOneIterator(KeyRange range, Bytes point) {
     gate.enter();
     try (BoundedIterator iterator = new BoundedIterator(scans.db(), moment.options(), range)) {
-      RocksIterator walk = iterator.raw();
-      walk.seek(point.unsafeArray());
-      boolean exact = iterator.onEntry() && Arrays.equals(walk.key(), point.unsafeArray());
-      if (exact) {
-        walk.next();
-      }
-      Optional<Bytes> above = key(iterator);
-      if (above.isPresent()) {
-        walk.prev();
-      } else {
-        // A walk that has ended cannot be moved, only set anew.
-        walk.seekForPrev(point.unsafeArray());
-      }
-      if (exact && iterator.onEntry()) {
-        walk.prev();
-      }
-      return new Neighbours(key(iterator), exact, above);
+      Optional<Bytes> found = key(iterator, walk -> walk.seek(point.unsafeArray()));
+      boolean exact = found.filter(point::equals).isPresent();
+      Optional<Bytes> above = exact ? key(iterator, RocksIterator::next) : found;
+      // A walk that has ended cannot be moved, only set anew.
+      Optional<Bytes> below =
+          key(
+              iterator,
+              above.isPresent()
+                  ? RocksIterator::prev
+                  : walk -> walk.seekForPrev(point.unsafeArray()));
+      return new Neighbours(
+          exact && below.isPresent() ? key(iterator, RocksIterator::prev) : below, exact, above);
     } finally {
       gate.leave();
     }
   }
 
-  private static Optional<Bytes> key(BoundedIterator iterator) {
-    return iterator.onEntry() ? Optional.of(Bytes.wrap(iterator.raw().key())) : Optional.empty();
+  private static Optional<Bytes> key(BoundedIterator iterator, Consumer<RocksIterator> move) {
+    return iterator.move(move) ? Optional.of(Bytes.wrap(iterator.raw().key())) : Optional.empty();
   }
 
   private StorageCursor cursor(KeyRange range, boolean backward) {

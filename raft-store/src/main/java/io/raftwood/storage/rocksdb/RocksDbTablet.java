@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
@@ -72,6 +73,11 @@ final class RocksDbTablet implements Tablet {
   @Override
   public long generation() {
     return generation;
+  }
+
+  @Override
+  public DiskReads disk() {
+    return shared.reading().disk();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletStore;
@@ -49,11 +50,17 @@ public final class RocksDbTabletStore implements TabletStore {
    * @throws StorageException when the directory or the library cannot be used
    */
   public RocksDbTabletStore(Path root, RocksDbSettings settings) {
-    this(root, settings, step -> {});
+    this(root, settings, DiskReads.INLINE);
+  }
+
+  /** Likewise, on a {@code disk} that may be slow. */
+  public RocksDbTabletStore(Path root, RocksDbSettings settings, DiskReads disk) {
+    this(root, settings, disk, step -> {});
   }
 
   /** For tests: {@code steps} may throw, as if the process had died there. */
-  RocksDbTabletStore(Path root, RocksDbSettings settings, Consumer<InstallStep> steps) {
+  RocksDbTabletStore(
+      Path root, RocksDbSettings settings, DiskReads disk, Consumer<InstallStep> steps) {
     try {
       directories = new GenerationDirectories(root, steps);
       directories.sweep(Optional.empty());
@@ -61,7 +68,7 @@ public final class RocksDbTabletStore implements TabletStore {
       throw new StorageException("cannot use the tablet directory " + root, e);
     }
     RocksDbLibrary.load(root.resolve(LIBRARY_DIRECTORY));
-    shared = new SharedResources(settings);
+    shared = new SharedResources(settings, disk);
   }
 
   @Override
@@ -149,6 +156,10 @@ public final class RocksDbTabletStore implements TabletStore {
   @Override
   public long shortages() {
     return shared.brake().shortages();
+  }
+
+  public DiskReads disk() {
+    return shared.reading().disk();
   }
 
   /** Bytes in the block cache that all tablets share. */

@@ -6,9 +6,6 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.UseGate;
 import java.util.Optional;
-import org.rocksdb.PerfContext;
-import org.rocksdb.PerfLevel;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 
 /**
@@ -19,23 +16,9 @@ import org.rocksdb.RocksDB;
  *
  * @param reading options of all reads
  */
-record Scans(
-    UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps, ScanCompactions compactions) {
+record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactions compactions) {
   /** So few tombstones between two rows are not counted: a compaction would gain little. */
   private static final int HARMLESS_TOMBSTONES = 2;
-
-  private static final ThreadLocal<Counter> COUNTER = new ThreadLocal<>();
-
-  /** RocksDB counts for each thread, whatever the database. */
-  private static final class Counter {
-    private final PerfContext context;
-    private long reported;
-
-    Counter(RocksDB db) {
-      db.setPerfLevel(PerfLevel.ENABLE_COUNT);
-      context = db.getPerfContext();
-    }
-  }
 
   /** A cursor over what RocksDB has now. */
   StorageCursor ofPresent(KeyRange range, boolean backward) {
@@ -49,14 +32,7 @@ record Scans(
 
   /** How many tombstones this thread's iterators have passed since it last asked. */
   long tombstonesPassed() {
-    Counter counter = COUNTER.get();
-    if (counter == null) {
-      counter = new Counter(db);
-      COUNTER.set(counter);
-    }
-    long before = counter.reported;
-    counter.reported = counter.context.getInternalDeleteSkippedCount();
-    return counter.reported - before;
+    return ThreadCounters.current(db).takeTombstones();
   }
 
   private final class Source implements GapCursor.Source {

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.storage.DiskReads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksObject;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
@@ -101,7 +101,7 @@ final class SharedResources implements AutoCloseable {
   private final LRUCache memtableAccount;
   private final Options creating;
   private final Options opening;
-  private final ReadOptions reading;
+  private final Reading reading;
   private final WriteOptions writing;
   private final FlushOptions flushing;
   private final FlushOptions relieving;
@@ -112,7 +112,7 @@ final class SharedResources implements AutoCloseable {
   private final RowMemory unwritten = new RowMemory();
   private final CompactionBrake brake;
 
-  SharedResources(RocksDbSettings settings) {
+  SharedResources(RocksDbSettings settings, DiskReads disk) {
     blockCache =
         own(
             new LRUCache(
@@ -137,7 +137,7 @@ final class SharedResources implements AutoCloseable {
     setFiles(opening);
     opening.setMaxBackgroundJobs(settings.backgroundThreads());
     creating = own(new Options(opening)).setCreateIfMissing(true).setErrorIfExists(true);
-    reading = own(new ReadOptions()).setVerifyChecksums(true).setTotalOrderSeek(true);
+    reading = Reading.of(disk);
     writing = own(new WriteOptions()).setDisableWAL(true);
     // Waiting is right even when it stalls writes: the callers want the data on disk.
     flushing = own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
@@ -255,7 +255,7 @@ final class SharedResources implements AutoCloseable {
   }
 
   /** For reads of the present moment. */
-  ReadOptions reading() {
+  Reading reading() {
     return reading;
   }
 
@@ -325,6 +325,7 @@ final class SharedResources implements AutoCloseable {
   @Override
   public void close() {
     brake.close();
+    reading.close();
     while (!owned.isEmpty()) {
       owned.pop().close();
     }

@@ -2,11 +2,11 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.storage.DiskReads;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLongArray;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -20,7 +20,10 @@ final class StoredValues {
   private static final ThreadLocal<byte[]> BUFFER =
       ThreadLocal.withInitial(() -> new byte[SMALL_BYTES]);
 
-  /** RocksDB unpacks a whole value to tell its length; every group's thread could at once. */
+  /**
+   * RocksDB unpacks a whole value to tell its length; every group's thread could at once. The
+   * threads of {@link DiskReads} have a bound of their own, and the caches hold nothing packed.
+   */
   private static final Semaphore LOOKUPS =
       new Semaphore(Math.max(4, Runtime.getRuntime().availableProcessors()));
 
@@ -37,7 +40,8 @@ final class StoredValues {
     return (int) (entry >> Integer.SIZE) == key.hashCode() ? (int) entry : 0;
   }
 
-  private static void noteLength(Bytes key, int length) {
+  private static void noteLength(Reading reading, Bytes key, int length) {
+    reading.disk().noteValue(length);
     boolean large = length > SMALL_BYTES;
     if (large || knownLength(key) > 0) {
       LENGTHS.setOpaque(place(key), large ? (long) key.hashCode() << Integer.SIZE | length : 0);
@@ -60,13 +64,13 @@ final class StoredValues {
     }
 
     /** Reads the value once there is memory for it; no lock may be held. */
-    Optional<Bytes> read(RocksDB db, ReadOptions options, Bytes key) throws RocksDBException {
+    Optional<Bytes> read(RocksDB db, Reading reading, Bytes key) throws RocksDBException {
       MemoryMeter.useValue(length);
       byte[] buffer = new byte[length];
-      int actual = lookUp(db, options, key, buffer);
+      int actual = lookUp(db, reading, key, buffer);
       if (actual > length) {
         MemoryMeter.useValue(actual);
-        return whole(db, options, key);
+        return whole(db, reading, key);
       }
       return actual == RocksDB.NOT_FOUND
           ? Optional.empty()
@@ -79,14 +83,13 @@ final class StoredValues {
    *
    * @throws LargeValueException if it would have to ask for some
    */
-  static Optional<Bytes> getSmall(RocksDB db, ReadOptions options, Bytes key)
-      throws RocksDBException {
+  static Optional<Bytes> getSmall(RocksDB db, Reading reading, Bytes key) throws RocksDBException {
     if (MemoryMeter.isUnbounded()) {
-      return whole(db, options, key);
+      return whole(db, reading, key);
     }
     int known = knownLength(key);
     byte[] buffer = BUFFER.get();
-    int length = known > 0 ? known : lookUp(db, options, key, buffer);
+    int length = known > 0 ? known : lookUp(db, reading, key, buffer);
     if (length > buffer.length) {
       throw new LargeValueException(length);
     }
@@ -95,23 +98,39 @@ final class StoredValues {
         : Optional.of(Bytes.wrap(Arrays.copyOf(buffer, length)));
   }
 
-  private static Optional<Bytes> whole(RocksDB db, ReadOptions options, Bytes key)
+  private static Optional<Bytes> whole(RocksDB db, Reading reading, Bytes key)
       throws RocksDBException {
-    byte[] value = db.get(options, key.unsafeArray());
-    noteLength(key, value == null ? 0 : value.length);
+    long began = Reading.begin(db);
+    byte[] value;
+    try {
+      value = db.get(reading.options(), key.unsafeArray());
+    } catch (RocksDBException e) {
+      throw Reading.unlessMiss(e);
+    }
+    noteLength(reading, key, value == null ? 0 : value.length);
+    reading.end(db, began);
     return Optional.ofNullable(value).map(Bytes::wrap);
   }
 
   /** Fills {@code buffer}, and returns the value's whole length. */
-  private static int lookUp(RocksDB db, ReadOptions options, Bytes key, byte[] buffer)
+  private static int lookUp(RocksDB db, Reading reading, Bytes key, byte[] buffer)
       throws RocksDBException {
-    LOOKUPS.acquireUninterruptibly();
+    boolean bounded = !DiskReads.isCacheOnly() && !DiskReads.isPoolThread();
+    if (bounded) {
+      LOOKUPS.acquireUninterruptibly();
+    }
     try {
-      int length = db.get(options, key.unsafeArray(), buffer);
-      noteLength(key, length);
+      long began = Reading.begin(db);
+      int length = db.get(reading.options(), key.unsafeArray(), buffer);
+      noteLength(reading, key, length);
+      reading.end(db, began);
       return length;
+    } catch (RocksDBException e) {
+      throw Reading.unlessMiss(e);
     } finally {
-      LOOKUPS.release();
+      if (bounded) {
+        LOOKUPS.release();
+      }
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
@@ -69,7 +70,10 @@ class RocksDbTabletStoreTest {
         };
     store.set(
         new RocksDbTabletStore(
-            directory.resolve("closed"), RocksDbSettings.DEFAULT, closeMeanwhile));
+            directory.resolve("closed"),
+            RocksDbSettings.DEFAULT,
+            DiskReads.INLINE,
+            closeMeanwhile));
     try (TabletStore opened = store.get();
         Tablet installed = opened.install("g", checkpoint)) {
       assertThatThrownBy(closing::get).cause().hasMessageContaining("g@0 is open");
@@ -141,7 +145,8 @@ class RocksDbTabletStoreTest {
       old = oldTablet(store);
       old.close();
     }
-    try (TabletStore store = new RocksDbTabletStore(root, RocksDbSettings.DEFAULT, crash)) {
+    try (TabletStore store =
+        new RocksDbTabletStore(root, RocksDbSettings.DEFAULT, DiskReads.INLINE, crash)) {
       store.install("g", checkpoint).close();
       return Optional.empty();
     } catch (CrashException e) {

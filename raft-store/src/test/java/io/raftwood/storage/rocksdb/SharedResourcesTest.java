@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.TableProperties;
 
 class SharedResourcesTest {
@@ -25,7 +27,7 @@ class SharedResourcesTest {
   @Test
   void tablesBelowLevelZeroAreCompressedWithLz4AndAllHaveABloomFilter() throws RocksDBException {
     RocksDbLibrary.load(directory.resolve("native"));
-    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
         RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
       db.put(shared.writing(), new byte[] {1}, new byte[10_000]);
       db.flush(shared.flushing());
@@ -44,7 +46,7 @@ class SharedResourcesTest {
   @Test
   void smallRowsAreReadWithoutTheLargeValueBehindThem() throws RocksDBException {
     RocksDbLibrary.load(directory.resolve("native"));
-    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
         RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
       for (byte row = 0; row < 10; row++) {
         db.put(shared.writing(), new byte[] {1, row}, new byte[20]);
@@ -64,7 +66,7 @@ class SharedResourcesTest {
   @Test
   void theCacheKeepsTheLargestValueThatAWalkRunsInto() throws RocksDBException {
     RocksDbLibrary.load(directory.resolve("native"));
-    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
         RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
       db.put(shared.writing(), new byte[] {1}, new byte[1000]);
       db.put(shared.writing(), new byte[] {9}, new byte[32 << 20]);
@@ -75,8 +77,7 @@ class SharedResourcesTest {
 
       KeyRange between = KeyRange.prefix(Bytes.of(5));
       try (BoundedIterator walk = new BoundedIterator(db, shared.reading(), between)) {
-        walk.raw().seekToFirst();
-        assertThat(walk.onEntry()).isFalse();
+        assertThat(walk.move(RocksIterator::seekToFirst)).isFalse();
       }
       assertThat(shared.blockCacheUsage()).isGreaterThan(32 << 20);
     }
@@ -85,7 +86,7 @@ class SharedResourcesTest {
   @Test
   void theBlocksOfCompactedFilesLeaveTheCache() throws RocksDBException {
     RocksDbLibrary.load(directory.resolve("native"));
-    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
         RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
       db.put(shared.writing(), new byte[] {1}, new byte[4 << 20]);
       db.flush(shared.flushing());

@@ -1,0 +1,66 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.storage.CacheMissException;
+import io.raftwood.storage.DiskReads;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
+
+/**
+ * The options of reads, with and without the disk, and their accounting in {@link DiskReads}. A
+ * read stands between {@link #begin} and {@link #end}.
+ */
+record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) implements AutoCloseable {
+  /** No call that reads a file is faster, so most steps of a cursor need not ask RocksDB. */
+  private static final long FILE_READ_NANOS_MIN = 1000;
+
+  /** For reads of the present moment. */
+  static Reading of(DiskReads disk) {
+    ReadOptions anywhere = new ReadOptions().setVerifyChecksums(true).setTotalOrderSeek(true);
+    return new Reading(
+        anywhere, new ReadOptions(anywhere).setReadTier(ReadTier.BLOCK_CACHE_TIER), disk);
+  }
+
+  Reading at(Snapshot snapshot) {
+    return new Reading(
+        new ReadOptions(anywhere).setSnapshot(snapshot),
+        new ReadOptions(cached).setSnapshot(snapshot),
+        disk);
+  }
+
+  /** The options for this thread now. */
+  ReadOptions options() {
+    return DiskReads.isCacheOnly() ? cached : anywhere;
+  }
+
+  /** Makes this thread count, and forgets what it read otherwise, such as in opening a tablet. */
+  static long begin(RocksDB db) {
+    ThreadCounters.current(db).takeFileReads();
+    return System.nanoTime();
+  }
+
+  void end(RocksDB db, long beganNanos) {
+    long nanos = System.nanoTime() - beganNanos;
+    int reads = nanos < FILE_READ_NANOS_MIN ? 0 : ThreadCounters.current(db).takeFileReads();
+    if (reads > 0) {
+      disk.noteReads(reads, nanos);
+    }
+  }
+
+  /** Returns {@code failure}, unless it only says that a block or blob is not cached. */
+  static RocksDBException unlessMiss(RocksDBException failure) {
+    if (failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.Incomplete) {
+      throw new CacheMissException();
+    }
+    return failure;
+  }
+
+  @Override
+  public void close() {
+    anywhere.close();
+    cached.close();
+  }
+}

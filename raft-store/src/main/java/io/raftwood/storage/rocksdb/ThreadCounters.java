@@ -1,0 +1,43 @@
+package io.raftwood.storage.rocksdb;
+
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+
+/** What RocksDB counts for one thread, whatever the database. */
+final class ThreadCounters {
+  private static final ThreadLocal<ThreadCounters> OF_THREAD = new ThreadLocal<>();
+
+  private final PerfContext context;
+  private long tombstones;
+  private long fileReads;
+
+  private ThreadCounters(RocksDB db) {
+    db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+    context = db.getPerfContext();
+  }
+
+  /** Those of this thread, which counts from its first call on. */
+  static ThreadCounters current(RocksDB db) {
+    ThreadCounters counters = OF_THREAD.get();
+    if (counters == null) {
+      counters = new ThreadCounters(db);
+      OF_THREAD.set(counters);
+    }
+    return counters;
+  }
+
+  /** The tombstones that iterators have passed since the last call. */
+  long takeTombstones() {
+    long before = tombstones;
+    tombstones = context.getInternalDeleteSkippedCount();
+    return tombstones - before;
+  }
+
+  /** The blocks and blobs that were read from files since the last call. */
+  int takeFileReads() {
+    long before = fileReads;
+    fileReads = context.getBlockReadCount() + context.getBlobReadCount();
+    return (int) Math.min(Integer.MAX_VALUE, fileReads - before);
+  }
+}
