@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,31 @@ class BenchCommandsIT {
     }
   }
 
+  /** A key that was not loaded would be an error of a read. */
+  @Test
+  void raftwoodIsComparedWithKvrocksOnASlowDisk() throws Exception {
+    String options =
+        "compare --redis --single-node --slow-disk=1ms --workloads=get-plain,mget,mset --keys=20001"
+            + " --connections=3 --rounds=1 --warmup=0s --duration=1s --value-bytes=3500";
+    Map<String, String> littleMemory =
+        Map.of("RAFTWOOD_STORAGE_BLOCK_CACHE", "1MiB", "RAFTWOOD_STORAGE_MEMTABLE", "1MiB");
+    String table = run(littleMemory, options.split(" "));
+
+    Assumptions.assumeFalse(table.contains("kvrocks: absent"), "no kvrocks on the PATH");
+    for (String workload : List.of("get-plain", "mget", "mset")) {
+      for (String server : List.of("raftwood-redis", "kvrocks")) {
+        assertThat(table).containsPattern("(?m)^" + workload + " +" + server + " +3 +[1-9].* 0$");
+      }
+    }
+    assertThat(table).containsPattern("slow disk: [1-9]\\d* reads delayed by 1 ms");
+  }
+
+  @Test
+  void busyGroupsHaveConnectionsForEachGroup() throws Exception {
+    assertThat(run("scale", "busy-groups=2", "--warmup=0s", "--duration=1s", "-o", "json"))
+        .contains("\"dimension\":\"busy-groups\"", "\"connections\":128");
+  }
+
   @Test
   void theCostOfAJobIsFollowedFromTheStart() throws Exception {
     assertThat(run("settle", "--workload=jobs-list", "--duration=5s"))
@@ -60,12 +87,16 @@ class BenchCommandsIT {
   }
 
   private String run(String... options) throws Exception {
+    return run(Map.of(), options);
+  }
+
+  private String run(Map<String, String> settings, String... options) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("bench"));
     arguments.addAll(List.of(options));
     arguments.add("--directory=" + directory);
-    Map<String, String> quickNodes =
-        Map.of(
-            PackagedProgram.WARM_UP, "0s", "RAFTWOOD_SERVER_FLAGS", PackagedProgram.QUICK_COMPILER);
+    Map<String, String> quickNodes = new HashMap<>(settings);
+    quickNodes.put(PackagedProgram.WARM_UP, "0s");
+    quickNodes.put("RAFTWOOD_SERVER_FLAGS", PackagedProgram.QUICK_COMPILER);
     Path out = directory.resolve("out");
     ServerProcess bench =
         PackagedProgram.start(List.of(PackagedProgram.QUICK_COMPILER), out, quickNodes, arguments);

@@ -133,7 +133,7 @@ public final class ColdCommand implements Callable<Integer> {
     Optional<Path> etcd = Software.etcd.installed();
     if (!alone && etcd.isPresent()) {
       begin = System.nanoTime();
-      try (Peer gateway = Software.etcd.start(etcd.get(), directory).get(0)) {
+      try (Peer gateway = Software.etcd.start(etcd.get(), directory, Map.of()).get(0)) {
         turns.add(firstSeconds(gateway, begin));
       }
     } else if (!alone) {

@@ -11,6 +11,7 @@ import io.raftwood.bench.servers.ReportOptions;
 import io.raftwood.bench.servers.ScratchDirectory;
 import io.raftwood.bench.servers.Software;
 import io.raftwood.bench.servers.TlsServers;
+import io.raftwood.bench.torture.machine.SlowReads;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -40,8 +41,8 @@ import picocli.CommandLine.TypeConversionException;
     mixinStandardHelpOptions = true,
     description = {
       "Compare Raftwood with other stores under the same load, one after another.",
-      "Starts three fresh nodes of each store on loopback and removes them afterwards. Stores"
-          + " that are not installed are listed with the package to install."
+      "Starts three fresh nodes of each store (one of Kvrocks) on loopback and removes them"
+          + " afterwards. Stores that are not installed are listed with the package to install."
     },
     sortOptions = false)
 public final class CompareCommand implements Callable<Integer> {
@@ -58,7 +59,7 @@ public final class CompareCommand implements Callable<Integer> {
         "any of put, get-linearizable, get-plain, range (default: these four);",
         "range-plain: the consistency of get-plain; put-range: nine puts per range-plain;",
         "put-16, get-16: each operation is a pipeline of 16 Redis commands;",
-        "mget, hset, hgetall, zadd, zrange, set-get, zset-queue, list-queue, script:"
+        "mget, mset, hset, hgetall, zadd, zrange, set-get, zset-queue, list-queue, script:"
             + " what applications send to Redis;",
         "jobs-list, jobs-backlog, jobs-move, jobs-stream, jobs-script: each operation is a job"
             + " from a producer to a worker"
@@ -69,8 +70,8 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--peers",
       split = ",",
       description = {
-        "any of etcd, zookeeper, redis (or Valkey), nats",
-        "(default: all; with --other-build, --tls or --also-leader none)"
+        "any of etcd, zookeeper, redis (or Valkey), kvrocks, nats",
+        "(default: all; with --slow-disk kvrocks; with --other-build, --tls or --also-leader none)"
       })
   private List<Software> software = new ArrayList<>();
 
@@ -83,11 +84,7 @@ public final class CompareCommand implements Callable<Integer> {
       description = "number of connections; a list such as 1,8,64 gives a curve (64)")
   private List<Integer> connections;
 
-  @Option(names = "--keys", defaultValue = "20000", description = "number of distinct keys (20000)")
-  private int keys;
-
-  @Option(names = "--value-bytes", defaultValue = "100", description = "value size in bytes (100)")
-  private int valueBytes;
+  @Mixin private DataOptions data;
 
   @Option(names = "--rounds", defaultValue = "3", description = "number of runs for each store (3)")
   private int rounds;
@@ -156,13 +153,16 @@ public final class CompareCommand implements Callable<Integer> {
     List<String> notes = new ArrayList<>();
     List<String> absent = new ArrayList<>();
     Consumer<String> progress = ProgressLine.on(spec.commandLine().getErr());
+    Optional<SlowReads> disk =
+        data.hasSlowDisk() ? Optional.of(SlowReads.compile(directory)) : Optional.empty();
+    Map<String, String> environment = disk.map(SlowReads::environment).orElse(Map.of());
     try {
-      raftwood.start(directory, tlsServers, peers);
+      raftwood.start(directory, environment, tlsServers, peers);
       for (Software one : chosenSoftware()) {
         Optional<Path> program = one.installed();
         if (program.isPresent()) {
           progress.accept("starting " + one);
-          peers.addAll(one.start(program.get(), directory));
+          peers.addAll(one.start(program.get(), directory, environment));
         } else {
           absent.add(one.absence());
         }
@@ -176,24 +176,19 @@ public final class CompareCommand implements Callable<Integer> {
         notes.add("jobs-*: no WAIT, as in job libraries, so Redis and Valkey wait for no replica");
       }
       progress.accept("measuring the disk");
-      Floors floors = Floors.measure(directory, valueBytes);
-      notes.add(
-          (toLeader ? "connections to the leader, " : "connections over all nodes, ")
-              + (rate == 0 ? "closed loop, " : "open loop at " + rate + "/s, ")
-              + keys
-              + " keys, "
-              + valueBytes
-              + " byte values; median (lowest..highest) of "
-              + rounds
-              + " rounds of "
-              + duration.toSeconds()
-              + " s");
+      Floors floors = Floors.measure(directory, data.valueBytes);
+      notes.add(loadNote());
       CompareRun.Settings settings =
           new CompareRun.Settings(
-              connections, keys, valueBytes, rounds, warmUp, duration, rate, toLeader);
+              connections, data.keys, data.valueBytes, rounds, warmUp, duration, rate, toLeader);
       CompareRun run = new CompareRun(settings, progress);
+      if (disk.isPresent()) {
+        run.preload(workloads, peers);
+        disk.get().delayBy(data.readDelay);
+      }
       Map<CompareRun.Cell, List<LoadReport>> reports =
           alternate ? run.alternate(workloads, peers) : run.run(workloads, peers);
+      disk.map(this::diskNote).ifPresent(notes::add);
       notes.addAll(CpuRatios.of(reports).notes(alternate));
       return new CompareReport(reports, floors, notes);
     } finally {
@@ -201,6 +196,27 @@ public final class CompareCommand implements Callable<Integer> {
         peer.close();
       }
     }
+  }
+
+  private String loadNote() {
+    return (toLeader ? "connections to the leader, " : "connections over all nodes, ")
+        + (rate == 0 ? "closed loop, " : "open loop at " + rate + "/s, ")
+        + data.keys
+        + " keys, "
+        + data.valueBytes
+        + " byte values; median (lowest..highest) of "
+        + rounds
+        + " rounds of "
+        + duration.toSeconds()
+        + " s";
+  }
+
+  private String diskNote(SlowReads disk) {
+    return "slow disk: "
+        + disk.delayedReads()
+        + " reads delayed by "
+        + data.readDelay.toMillis()
+        + " ms";
   }
 
   private void addFloors(List<Peer> peers) throws IOException {
@@ -216,7 +232,10 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private List<Software> chosenSoftware() {
-    return software.isEmpty() && !raftwood.isBesideItself() ? List.of(Software.values()) : software;
+    if (!software.isEmpty() || raftwood.isBesideItself()) {
+      return software;
+    }
+    return data.hasSlowDisk() ? List.of(Software.kvrocks) : List.of(Software.values());
   }
 
   private boolean hasJobs() {
@@ -231,7 +250,10 @@ public final class CompareCommand implements Callable<Integer> {
     if (duration.compareTo(LoadPlan.Timing.DURATION_MIN) < 0) {
       throw new ParameterException(spec.commandLine(), "--duration: at least 10ms");
     }
-    Optional<String> objection = raftwood.objection(workloads, toLeader);
+    if (data.hasSlowDisk() && software.stream().anyMatch(one -> one != Software.kvrocks)) {
+      throw new ParameterException(spec.commandLine(), "--slow-disk slows no peer but kvrocks");
+    }
+    Optional<String> objection = raftwood.objection(workloads, toLeader, data.hasSlowDisk());
     if (objection.isPresent()) {
       throw new ParameterException(spec.commandLine(), objection.get());
     }

@@ -37,8 +37,7 @@ final class CompareRun {
   private final Settings settings;
   private final Consumer<String> progress;
 
-  /** By endpoints: two peers can be the same servers, asked in two ways. */
-  private final Set<List<InetSocketAddress>> loaded = new HashSet<>();
+  private final Set<DataSet> loaded = new HashSet<>();
 
   /**
    * Another one whenever a workload has its turn, the same for all peers. A short turn asks for a
@@ -67,6 +66,9 @@ final class CompareRun {
       Duration duration,
       long ratePerSecond,
       boolean toLeader) {}
+
+  /** Keys that servers hold. By endpoints: two peers can be the same servers, asked in two ways. */
+  private record DataSet(List<InetSocketAddress> endpoints, Optional<RedisLoad> writes) {}
 
   /** One workload on one peer with one number of connections. */
   record Cell(ComparedWorkload workload, String peer, int connections) {
@@ -127,9 +129,7 @@ final class CompareRun {
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
         String what = workload.token() + " of " + peer.name() + ", round " + round + ": ";
-        if (first && workload.redisLoad().isPresent()) {
-          preload(peer, workload.redisLoad().get(), what);
-        }
+        preload(peer, workload, what);
         if (first && peer.compilesItself()) {
           warmUp(peer, cell, what);
         }
@@ -144,8 +144,6 @@ final class CompareRun {
   List<LoadReport> backToBack(ComparedWorkload workload, Peer peer)
       throws IOException, InterruptedException {
     Cell cell = Cell.of(workload, peer, settings.connections().get(0));
-    // A preload would be a warm-up.
-    loaded.add(peer.endpoints());
     List<LoadReport> rounds = new ArrayList<>();
     for (int round = 1; round <= settings.rounds(); round++) {
       LoadPlan plan = plan(peer, cell, round, Duration.ZERO, settings.duration());
@@ -178,17 +176,27 @@ final class CompareRun {
     }
   }
 
-  /** In a run of its own, since its requests have other replies than those of {@code load}. */
-  private void preload(Peer peer, RedisLoad load, String what)
+  /** Writes the keys of all workloads now, instead of before the first turn of each. */
+  void preload(List<ComparedWorkload> workloads, List<Peer> peers)
       throws IOException, InterruptedException {
+    for (Peer peer : peers) {
+      for (ComparedWorkload workload : workloads.stream().filter(peer::offers).toList()) {
+        preload(peer, workload, peer.name() + ": ");
+      }
+    }
+  }
+
+  /** Writes the keys that {@code workload} needs, unless the servers have them. */
+  private void preload(Peer peer, ComparedWorkload workload, String what)
+      throws IOException, InterruptedException {
+    Optional<RedisLoad> writes = workload.redisLoad().flatMap(RedisLoad::preloading);
+    if (workload.jobLoad().isPresent()
+        || !peer.offers(ComparedWorkload.PUT)
+        || !loaded.add(new DataSet(peer.endpoints(), writes))) {
+      return;
+    }
     RequestShape shape =
-        new RequestShape(
-            Optional.empty(),
-            settings.keys(),
-            settings.valueBytes(),
-            seed,
-            1,
-            Optional.of(load.preloading()));
+        new RequestShape(Optional.empty(), settings.keys(), settings.valueBytes(), seed, 1, writes);
     LoadPlan plan =
         new LoadPlan(
             peer.asked(settings.toLeader()),
@@ -215,10 +223,7 @@ final class CompareRun {
                 what.calls(),
                 what.redisLoad()),
             KeyDistribution.uniform,
-            what.redisLoad().isEmpty()
-                && what.jobLoad().isEmpty()
-                && peer.offers(ComparedWorkload.PUT)
-                && loaded.add(peer.endpoints()),
+            false,
             peer.dialect());
     return new LoadPlan(
         peer.asked(settings.toLeader()),

@@ -9,13 +9,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that choose which Raftwood configurations take part in a comparison. */
 final class RaftwoodOptions {
+  private static final int NODES = 3;
+
   @Option(names = "--redis", description = "use Raftwood's Redis port instead of HTTP")
   private boolean byRedis;
+
+  @Option(names = "--single-node", description = "start one node of Raftwood instead of three")
+  private boolean singleNode;
 
   @Option(
       names = "--other-build",
@@ -34,9 +40,12 @@ final class RaftwoodOptions {
   private boolean alsoLeader;
 
   /** Why this cannot be measured; empty if it can. */
-  Optional<String> objection(List<ComparedWorkload> workloads, boolean toLeader) {
+  Optional<String> objection(List<ComparedWorkload> workloads, boolean toLeader, boolean slowDisk) {
     if (alsoLeader && toLeader) {
       return Optional.of("--also-leader with --to-leader would measure the same twice");
+    }
+    if (tls && (singleNode || slowDisk)) {
+      return Optional.of("--tls cannot be combined with --single-node or --slow-disk");
     }
     if (tls && byRedis) {
       return Optional.of("--tls measures HTTP and HTTPS: leave out --redis");
@@ -63,15 +72,18 @@ final class RaftwoodOptions {
   }
 
   /** Adds each to {@code peers} as soon as it runs, so that it is ended if a later one fails. */
-  void start(Path directory, TlsServers tlsServers, List<Peer> peers)
+  void start(
+      Path directory, Map<String, String> environment, TlsServers tlsServers, List<Peer> peers)
       throws IOException, InterruptedException {
-    Peer own = RaftwoodPeer.startThisBuild(directory, byRedis);
+    RaftwoodPeer.Setup setup =
+        new RaftwoodPeer.Setup(directory, singleNode ? 1 : NODES, environment);
+    Peer own = RaftwoodPeer.startThisBuild(setup, byRedis);
     peers.add(own);
     if (alsoLeader) {
       peers.add(new LeaderPeer(own));
     }
     if (otherBuild.isPresent()) {
-      peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory, byRedis));
+      peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), setup, byRedis));
     }
     if (tls) {
       peers.addAll(tlsServers.start(directory));

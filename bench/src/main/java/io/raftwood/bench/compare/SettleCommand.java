@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -98,11 +99,12 @@ public final class SettleCommand implements Callable<Integer> {
             0,
             true);
     progress.accept("starting raftwood");
+    RaftwoodPeer.Setup setup = new RaftwoodPeer.Setup(directory, 3, Map.of());
     long begin = System.nanoTime();
     try (Peer nodes =
         build.isPresent()
-            ? RaftwoodPeer.startOtherBuild(build.get(), directory, workload.needsRedis())
-            : RaftwoodPeer.startThisBuild(directory, workload.needsRedis())) {
+            ? RaftwoodPeer.startOtherBuild(build.get(), setup, workload.needsRedis())
+            : RaftwoodPeer.startThisBuild(setup, workload.needsRedis())) {
       double startSeconds = (System.nanoTime() - begin) / 1e9;
       List<SettleReport.Round> rounds = new ArrayList<>();
       double end = 0;

@@ -89,7 +89,8 @@ public record LoadPlan(
     /** Whether the keys are put in batches, before the loops begin. */
     boolean preloadsInBatches() {
       return preload
-          && dialect == Dialect.HUSTDB
+          && RecordPreload.DIALECTS.contains(dialect)
+          && shape.redisLoad().isEmpty()
           && mix.preloading() == LoadOperation.PUT
           && shape.keys() >= RecordPreload.KEYS_MIN;
     }

@@ -2,13 +2,18 @@ package io.raftwood.bench.load;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.bench.wire.Dialect;
 import io.raftwood.bench.wire.HustdbRequests;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,6 +25,9 @@ import java.util.function.LongConsumer;
 final class RecordPreload {
   /** The number of keys from which batching pays off. */
   static final int KEYS_MIN = 20_000;
+
+  /** The protocols that have batches. */
+  static final Set<Dialect> DIALECTS = Set.of(Dialect.HUSTDB, Dialect.REDIS, Dialect.REDIS_NO_WAIT);
 
   private static final int CLIENTS = 8;
   private static final int LINES = 500;
@@ -53,7 +61,11 @@ final class RecordPreload {
         parts.add(
             clients.submit(
                 () -> {
-                  puts(number, progress);
+                  if (plan.workload().dialect() == Dialect.HUSTDB) {
+                    puts(number, progress);
+                  } else {
+                    msets(number, progress);
+                  }
                   return null;
                 }));
       }
@@ -65,6 +77,33 @@ final class RecordPreload {
     } finally {
       clients.shutdownNow();
     }
+  }
+
+  private void msets(int number, LongConsumer progress) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(plan.endpoint(number), (int) TIMEOUT.toMillis());
+      RespClient client = new RespClient(socket);
+      for (int first = next.getAndAdd(step); first < keys; first = next.getAndAdd(step)) {
+        String reply = client.ask(mset(first, Math.min(keys, first + step))).strip();
+        if (!reply.equals("+OK")) {
+          throw new IOException("MSET: " + reply);
+        }
+        progress.accept(first);
+      }
+    }
+  }
+
+  /** Each value is drawn anew: slices of one pool would compress to a fraction of their size. */
+  private String[] mset(int first, int end) {
+    SplittableRandom random = new SplittableRandom(first);
+    byte[] value = new byte[plan.workload().shape().valueBytes()];
+    List<String> arguments = new ArrayList<>(List.of("MSET"));
+    for (int key = first; key < end; key++) {
+      random.nextBytes(value);
+      arguments.add(HustdbRequests.name(key));
+      arguments.add(new String(value, StandardCharsets.ISO_8859_1));
+    }
+    return arguments.toArray(String[]::new);
   }
 
   private void puts(int number, LongConsumer progress) throws IOException {

@@ -12,6 +12,8 @@ enum Dimension {
   RECORDS("records"),
   /** Data groups; the cluster is a new one for each number. */
   GROUPS("groups"),
+  /** Like {@link #GROUPS}, with the usual number of connections for each group. */
+  BUSY_GROUPS("busy-groups"),
   /** Nodes that all hold everything; the cluster is a new one for each number. */
   NODES("nodes");
 
@@ -37,6 +39,8 @@ enum Dimension {
         return List.of(1, 8, 64, 512, 4096);
       case GROUPS:
         return List.of(1, 2, 4, 8, 16, 32);
+      case BUSY_GROUPS:
+        return List.of(1, 8);
       default:
         return List.of(3, 5);
     }
@@ -44,6 +48,6 @@ enum Dimension {
 
   /** Whether each value needs a cluster of its own. */
   boolean ofCluster() {
-    return this == GROUPS || this == NODES;
+    return this == GROUPS || this == BUSY_GROUPS || this == NODES;
   }
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Measure puts and gets while one dimension grows: records, value-bytes, connections,"
-          + " groups, nodes.",
+          + " groups, busy-groups (64 connections for each), nodes.",
       "Starts fresh clusters on loopback and removes them afterwards. The other dimensions keep"
           + " their defaults: three nodes, one group, 20,000 records of 100 bytes, 64 connections"
           + " over all nodes."

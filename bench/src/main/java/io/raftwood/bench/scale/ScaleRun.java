@@ -57,6 +57,8 @@ final class ScaleRun implements AutoCloseable {
           return new Size(Math.min(records, DATA_BYTES_MAX / value), value, connections);
         case CONNECTIONS:
           return new Size(records, valueBytes, value);
+        case BUSY_GROUPS:
+          return new Size(records, valueBytes, value * connections);
         default:
           return this;
       }
@@ -83,7 +85,7 @@ final class ScaleRun implements AutoCloseable {
       throws IOException, InterruptedException {
     if (!dimension.ofCluster()) {
       if (usual.isEmpty()) {
-        usual = Optional.of(cluster(NODES, 1));
+        usual = Optional.of(cluster(NODES, 1, USUAL));
       }
       for (int value : values) {
         found.accept(point(usual.get(), dimension, value, USUAL.with(dimension, value)));
@@ -92,10 +94,11 @@ final class ScaleRun implements AutoCloseable {
     }
     for (int value : values) {
       int nodes = dimension == Dimension.NODES ? value : NODES;
-      int groups = dimension == Dimension.GROUPS ? value : 1;
-      Warm warm = cluster(nodes, groups);
+      int groups = dimension == Dimension.NODES ? 1 : value;
+      Size size = USUAL.with(dimension, value);
+      Warm warm = cluster(nodes, groups, size);
       try (RaftwoodPeer cluster = warm.cluster) {
-        found.accept(point(new Warm(cluster, warm.idle), dimension, value, USUAL));
+        found.accept(point(new Warm(cluster, warm.idle), dimension, value, size));
       }
     }
   }
@@ -108,13 +111,13 @@ final class ScaleRun implements AutoCloseable {
   }
 
   /** Starts a cluster and warms it up under load. */
-  private Warm cluster(int nodes, int groups) throws IOException, InterruptedException {
+  private Warm cluster(int nodes, int groups, Size size) throws IOException, InterruptedException {
     String what = nodes + " nodes, " + groups + " groups: ";
     progress.accept(what + "starting");
     RaftwoodPeer cluster =
         RaftwoodPeer.start(Files.createTempDirectory(directory, "cluster"), nodes, groups);
     try {
-      load(cluster, LoadMix.records(50), USUAL, warmUp, Duration.ofMillis(100), what);
+      load(cluster, LoadMix.records(50), size, warmUp, Duration.ofMillis(100), what);
       return new Warm(cluster, idle(cluster));
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();

@@ -35,6 +35,8 @@ public enum ComparedWorkload {
   /** See {@link RedisLoad#MGET}. */
   MGET,
 
+  /** See {@link RedisLoad#MSET}. */
+  MSET,
   /** See {@link RedisLoad#HSET}. */
   HSET,
 
@@ -96,6 +98,7 @@ public enum ComparedWorkload {
   public Optional<RedisLoad> redisLoad() {
     return switch (this) {
       case MGET -> Optional.of(RedisLoad.MGET);
+      case MSET -> Optional.of(RedisLoad.MSET);
       case HSET -> Optional.of(RedisLoad.HSET);
       case HGETALL -> Optional.of(RedisLoad.HGETALL);
       case ZADD -> Optional.of(RedisLoad.SCORE);

@@ -32,7 +32,7 @@ final class Leadership {
             case HUSTDB -> raftwoodLeads(endpoint);
             case ETCD_JSON, ETCD_GRPC -> etcdLeads(endpoint);
             case ZOOKEEPER -> zooKeeperLeads(endpoint);
-            case RAFTWOOD_REDIS, REDIS, NATS -> false;
+            case REDIS_NO_WAIT, REDIS, NATS -> false;
           };
       if (leads) {
         leaders.add(endpoint);

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Nodes of this program, by {@code raftwood dev}. */
@@ -17,15 +18,23 @@ public final class RaftwoodPeer implements Peer {
   private final String name;
   private final List<String> program;
   private final Path data;
+  private final Map<String, String> environment;
   private final EndWithProgram end;
   private final List<InetSocketAddress> endpoints;
 
-  private RaftwoodPeer(String name, List<String> program, Path directory, int nodes)
-      throws IOException {
+  /**
+   * Where and how a cluster runs.
+   *
+   * @param environment variables that its nodes get beside those of this process
+   */
+  public record Setup(Path directory, int nodes, Map<String, String> environment) {}
+
+  private RaftwoodPeer(String name, List<String> program, Setup setup) throws IOException {
     this.name = name;
     this.program = program;
-    this.data = directory.resolve(name);
-    this.endpoints = FreePorts.endpoints(FreePorts.consecutive(3 * nodes), nodes);
+    this.data = setup.directory().resolve(name);
+    this.environment = setup.environment();
+    this.endpoints = FreePorts.endpoints(FreePorts.consecutive(3 * setup.nodes()), setup.nodes());
     this.end = EndWithProgram.processes(() -> processes().pids());
   }
 
@@ -36,29 +45,35 @@ public final class RaftwoodPeer implements Peer {
    */
   public static RaftwoodPeer start(Path directory, int nodes, int groups)
       throws IOException, InterruptedException {
-    return new RaftwoodPeer("raftwood", thisProgram(), directory, nodes)
+    return start(new Setup(directory, nodes, Map.of()), groups);
+  }
+
+  private static RaftwoodPeer start(Setup setup, int groups)
+      throws IOException, InterruptedException {
+    return new RaftwoodPeer("raftwood", thisProgram(), setup)
         .startNodes("--groups=" + groups, "--redis-port=0");
   }
 
-  /** Starts three nodes, which are asked over HTTP or else {@code byRedis}. */
-  public static Peer startThisBuild(Path directory, boolean byRedis)
+  /** Starts nodes, which are asked over HTTP or else {@code byRedis}. */
+  public static Peer startThisBuild(Setup setup, boolean byRedis)
       throws IOException, InterruptedException {
     return byRedis
-        ? new RaftwoodPeer("raftwood-redis", thisProgram(), directory, 3).startForRedis()
-        : start(directory, 3, 1);
+        ? new RaftwoodPeer("raftwood-redis", thisProgram(), setup).startForRedis()
+        : start(setup, 1);
   }
 
   /** The same by the launcher of another build; for HTTP, with options that every build knows. */
-  public static Peer startOtherBuild(Path launcher, Path directory, boolean byRedis)
+  public static Peer startOtherBuild(Path launcher, Setup setup, boolean byRedis)
       throws IOException, InterruptedException {
     List<String> program = List.of(launcher.toAbsolutePath().toString());
-    RaftwoodPeer nodes = new RaftwoodPeer("other-build", program, directory, 3);
+    RaftwoodPeer nodes = new RaftwoodPeer("other-build", program, setup);
     return byRedis ? nodes.startForRedis() : nodes.startNodes();
   }
 
   private Peer startForRedis() throws IOException, InterruptedException {
     int port = firstPort(2);
-    return new RaftwoodRedisPeer(startNodes("--redis-port=" + port), FreePorts.endpoints(port, 3));
+    return new RaftwoodRedisPeer(
+        startNodes("--redis-port=" + port), FreePorts.endpoints(port, endpoints.size()));
   }
 
   /** The ports lie in a row: those for HTTP are block 0, for Raft 1, for Redis 2. */
@@ -88,7 +103,7 @@ public final class RaftwoodPeer implements Peer {
     command.add("dev");
     command.addAll(arguments);
     command.addAll(List.of("--data", data.toString()));
-    ServerGroup.run("raftwood dev", command);
+    ServerGroup.run("raftwood dev", environment, command);
   }
 
   /** Stops a node gracefully; nodes count from 1. */
@@ -108,7 +123,9 @@ public final class RaftwoodPeer implements Peer {
 
   @Override
   public String durability() {
-    return endpoints.size() + " nodes, acknowledged when a majority has synced its log";
+    return endpoints.size() == 1
+        ? "1 node, acknowledged when it has synced its log"
+        : endpoints.size() + " nodes, acknowledged when a majority has synced its log";
   }
 
   @Override

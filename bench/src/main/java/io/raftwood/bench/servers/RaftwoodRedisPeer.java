@@ -36,7 +36,7 @@ record RaftwoodRedisPeer(RaftwoodPeer nodes, List<InetSocketAddress> endpoints) 
 
   @Override
   public Dialect dialect() {
-    return Dialect.RAFTWOOD_REDIS;
+    return Dialect.REDIS_NO_WAIT;
   }
 
   @Override

@@ -7,11 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A primary of Redis or Valkey and its two replicas; all requests go to the primary. */
 final class RedisServers {
+  /** The protocol has no choice of consistency. */
+  static final Map<ComparedWorkload, Optional<String>> WORKLOADS =
+      ComparedWorkload.OF_REDIS.stream()
+          .collect(Collectors.toMap(workload -> workload, workload -> Optional.empty()));
+
   private static final int REPLICAS = 2;
 
   private RedisServers() {}
@@ -34,8 +40,7 @@ final class RedisServers {
                 + " synced its log and a replica has the write; no consensus, no failover",
             endpoints,
             Dialect.REDIS,
-            ComparedWorkload.OF_REDIS.stream()
-                .collect(Collectors.toMap(workload -> workload, workload -> Optional.empty())),
+            WORKLOADS,
             servers));
   }
 

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,11 @@ final class ServerGroup implements AutoCloseable {
 
   private final List<Process> members = new CopyOnWriteArrayList<>();
   private final EndWithProgram end = EndWithProgram.processes(this::pids);
+  private final Map<String, String> environment;
+
+  ServerGroup(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   /** The first of {@code names} that is a program on the path. */
   static Optional<Path> program(String... names) {
@@ -36,8 +42,9 @@ final class ServerGroup implements AutoCloseable {
   }
 
   /** What {@code start} makes of a new group; no process is left when it fails. */
-  static List<Peer> started(Start start) throws IOException, InterruptedException {
-    ServerGroup servers = new ServerGroup();
+  static List<Peer> started(Map<String, String> environment, Start start)
+      throws IOException, InterruptedException {
+    ServerGroup servers = new ServerGroup(environment);
     try {
       return start.peers(servers);
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -51,8 +58,9 @@ final class ServerGroup implements AutoCloseable {
    *
    * @throws IOException with {@code what} and its output, if it fails
    */
-  static void run(String what, List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+  static void run(String what, Map<String, String> environment, List<String> command)
+      throws IOException, InterruptedException {
+    Process process = builder(command, environment).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new IOException(what + ": " + output.strip());
@@ -61,8 +69,13 @@ final class ServerGroup implements AutoCloseable {
 
   /** Starts one more, which writes what it says to {@code log}. */
   void start(List<String> command, Path log) throws IOException {
-    members.add(
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
+    members.add(builder(command, environment).redirectOutput(log.toFile()).start());
+  }
+
+  private static ProcessBuilder builder(List<String> command, Map<String, String> environment) {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().putAll(environment);
+    return builder;
   }
 
   ServerProcesses processes() {

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The other stores that are compared with Raftwood when they are installed. */
 public enum Software {
   /** By its JSON gateway, and by gRPC. */
-  etcd("etcd-server") {
+  etcd("Debian: apt-get install etcd-server") {
     @Override
     public Optional<Path> installed() {
       return ServerGroup.program("etcd");
@@ -22,7 +23,7 @@ public enum Software {
     }
   },
   /** ZooKeeper, run from its jar. */
-  zookeeper("zookeeper") {
+  zookeeper("Debian: apt-get install zookeeper") {
     @Override
     public Optional<Path> installed() {
       return Optional.of(Path.of("/usr/share/java/zookeeper.jar")).filter(Files::isReadable);
@@ -35,7 +36,7 @@ public enum Software {
     }
   },
   /** Redis, or Valkey, which speaks the same protocol. */
-  redis("redis-server or valkey-server") {
+  redis("Debian: apt-get install redis-server or valkey-server") {
     @Override
     public Optional<Path> installed() {
       return ServerGroup.program("valkey-server", "redis-server");
@@ -47,8 +48,21 @@ public enum Software {
       return RedisServers.start(program, directory, servers);
     }
   },
+  /** Kvrocks: the Redis protocol on RocksDB. */
+  kvrocks("conda-forge: micromamba install kvrocks") {
+    @Override
+    public Optional<Path> installed() {
+      return ServerGroup.program("kvrocks");
+    }
+
+    @Override
+    List<Peer> start(Path program, Path directory, ServerGroup servers)
+        throws IOException, InterruptedException {
+      return KvrocksServer.start(program, directory, servers);
+    }
+  },
   /** NATS with JetStream storage. */
-  nats("nats-server") {
+  nats("Debian: apt-get install nats-server") {
     @Override
     public Optional<Path> installed() {
       return ServerGroup.program("nats-server");
@@ -61,15 +75,15 @@ public enum Software {
     }
   };
 
-  private final String debianPackage;
+  private final String installation;
 
-  Software(String debianPackage) {
-    this.debianPackage = debianPackage;
+  Software(String installation) {
+    this.installation = installation;
   }
 
   /** Says that it is not installed, and what to do. */
   public String absence() {
-    return this + ": absent (Debian: apt-get install " + debianPackage + ")";
+    return this + ": absent (" + installation + ")";
   }
 
   /** Its program, if it is here. */
@@ -85,7 +99,8 @@ public enum Software {
       throws IOException, InterruptedException;
 
   /** Like {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
-  public List<Peer> start(Path program, Path directory) throws IOException, InterruptedException {
-    return ServerGroup.started(servers -> start(program, directory, servers));
+  public List<Peer> start(Path program, Path directory, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    return ServerGroup.started(environment, servers -> start(program, directory, servers));
   }
 }

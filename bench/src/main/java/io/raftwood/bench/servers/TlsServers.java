@@ -34,7 +34,8 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
 
   /** Starts them in {@code directory}; nothing is left when that fails. */
   public List<Peer> start(Path directory) throws IOException, InterruptedException {
-    return ServerGroup.started(servers -> start(directory.resolve("raftwood-tls"), servers));
+    return ServerGroup.started(
+        Map.of(), servers -> start(directory.resolve("raftwood-tls"), servers));
   }
 
   private List<Peer> start(Path files, ServerGroup servers)
@@ -47,6 +48,7 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
             .collect(Collectors.joining(","));
     ServerGroup.run(
         "raftwood cluster new",
+        Map.of(),
         program.apply(List.of("cluster", "new", "--nodes=" + nodes, "--out=" + files)));
     for (int i = 0; i < NODES; i++) {
       Path own = files.resolve("nodes").resolve(name(i));

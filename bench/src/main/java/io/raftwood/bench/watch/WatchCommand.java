@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -122,7 +123,7 @@ public final class WatchCommand implements Callable<Integer> {
       peers.add(RaftwoodPeer.start(directory, 3, 1));
       Optional<Path> etcd = Software.etcd.installed();
       if (!alone && etcd.isPresent()) {
-        peers.addAll(Software.etcd.start(etcd.get(), directory));
+        peers.addAll(Software.etcd.start(etcd.get(), directory, Map.of()));
       }
       if (!output.json()) {
         say(progress, WatchStats.head());

@@ -52,8 +52,8 @@ public enum Dialect {
       return new ZooKeeperResponses();
     }
   },
-  /** RESP to Raftwood, which replies to a write when it is replicated. */
-  RAFTWOOD_REDIS {
+  /** RESP to Raftwood and Kvrocks, which reply to a write when it is durable. */
+  REDIS_NO_WAIT {
     @Override
     public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
       return RedisRequests.of(shape, false);

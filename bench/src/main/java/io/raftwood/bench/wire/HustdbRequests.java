@@ -133,7 +133,8 @@ public final class HustdbRequests implements Requests {
     target.append(name(key)).append('\t').append(value(variant)).append('\n');
   }
 
-  private static String name(long key) {
+  /** The name of a key, which is the same for Redis. */
+  public static String name(long key) {
     byte[] name = Ascii.bytes("bench:" + "0".repeat(KeyDigits.COUNT));
     KeyDigits.write(key, name, name.length - KeyDigits.COUNT);
     return new String(name, StandardCharsets.US_ASCII);

@@ -1,6 +1,7 @@
 package io.raftwood.bench.wire;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,10 @@ public record RedisLoad(List<String> commands, boolean writes, String preload) {
   /** A hundred strings. */
   public static final RedisLoad MGET =
       new RedisLoad(List.of("MGET" + " bench:#".repeat(100)), false, SET);
+
+  /** Twenty strings. */
+  public static final RedisLoad MSET =
+      new RedisLoad(List.of("MSET" + " bench:# ?".repeat(20)), true, SET);
 
   /** One field of one of many hashes. */
   public static final RedisLoad HSET =
@@ -64,8 +69,10 @@ public record RedisLoad(List<String> commands, boolean writes, String preload) {
           true,
           SET);
 
-  /** The load that only writes what this one needs. */
-  public RedisLoad preloading() {
-    return new RedisLoad(List.of(preload), true, preload);
+  /** The load that only writes what this one needs; empty if plain puts do that. */
+  public Optional<RedisLoad> preloading() {
+    return preload.equals(SET)
+        ? Optional.empty()
+        : Optional.of(new RedisLoad(List.of(preload), true, preload));
   }
 }

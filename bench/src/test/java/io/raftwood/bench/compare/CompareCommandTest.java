@@ -136,7 +136,7 @@ class CompareCommandTest {
               List.of(4), 20, 10, 1, Duration.ofSeconds(1), Duration.ofMillis(100), 0, false);
       Map<CompareRun.Cell, List<LoadReport>> reports =
           new CompareRun(settings, line -> {})
-              .run(List.of(ComparedWorkload.GET_PLAIN), List.of(new FakePeer("one", one, true)));
+              .run(List.of(ComparedWorkload.GET_PLAIN), List.of(new FakePeer("one", one, false)));
       assertThat(reports.values()).singleElement().satisfies(turns -> assertThat(turns).hasSize(1));
       assertThat(one.connections()).isGreaterThan(10);
     }
@@ -176,6 +176,9 @@ class CompareCommandTest {
     "--duration=0s, --duration: at least 10ms",
     "--other-build=., . is not executable",
     "--also-leader --to-leader, the same twice",
+    "--tls --single-node, cannot be combined",
+    "--tls --slow-disk=1ms, cannot be combined",
+    "--peers=etcd --slow-disk=1ms, no peer but kvrocks",
     "--tls --redis, leave out --redis"
   })
   void whatCannotBeMeasuredIsRefusedAtOnce(String options, String reason) {

@@ -22,7 +22,7 @@ class RedisPipelinesTest {
     assertThat(commands(Dialect.REDIS, LoadOperation.PUT))
         .containsExactly("SET", "SET", "SET", "WAIT");
     assertThat(commands(Dialect.REDIS, LoadOperation.GET)).containsExactly("GET", "GET", "GET");
-    assertThat(commands(Dialect.RAFTWOOD_REDIS, LoadOperation.PUT))
+    assertThat(commands(Dialect.REDIS_NO_WAIT, LoadOperation.PUT))
         .containsExactly("SET", "SET", "SET");
   }
 
@@ -38,7 +38,7 @@ class RedisPipelinesTest {
     String value = "$2\r\n\r\n\r\n";
     assertThat(statuses(Dialect.REDIS, written + ":1\r\n" + written + ":0\r\n" + written))
         .containsExactly(200, 500);
-    assertThat(statuses(Dialect.RAFTWOOD_REDIS, written + "$-1\r\n" + value.repeat(7)))
+    assertThat(statuses(Dialect.REDIS_NO_WAIT, written + "$-1\r\n" + value.repeat(7)))
         .containsExactly(200, 500, 200);
   }
 
@@ -46,7 +46,9 @@ class RedisPipelinesTest {
   void loadsOfApplicationsHaveTheirKeysFilledIn() {
     assertThat(lines(Dialect.REDIS, LoadOperation.GET, shape(RedisLoad.HGETALL)))
         .containsExactly("*2", "$7", "HGETALL", "$15", "user:0000000009");
-    assertThat(lines(Dialect.REDIS, LoadOperation.PUT, shape(RedisLoad.PAGE.preloading())))
+    assertThat(
+            lines(
+                Dialect.REDIS, LoadOperation.PUT, shape(RedisLoad.PAGE.preloading().orElseThrow())))
         .containsSubsequence("ZADD", "member:0000000009", "WAIT");
     assertThat(lines(Dialect.REDIS, LoadOperation.GET, shape(RedisLoad.MGET)))
         .filteredOn(line -> line.matches("bench:0{9}[0-9]"))

@@ -1,12 +1,10 @@
 package io.raftwood.bench.torture.machine;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,8 +12,6 @@ import java.util.Map;
  * before each sync.
  */
 public final class SyncFaults {
-  private static final String SOURCE = "syncs.c";
-
   private final Path library;
 
   private SyncFaults(Path library) {
@@ -28,20 +24,7 @@ public final class SyncFaults {
    * @throws IOException if this machine cannot; the message says what it lacks
    */
   public static SyncFaults compile(Path directory) throws IOException {
-    Path source = directory.resolve(SOURCE);
-    Path library = directory.resolve("syncs.so");
-    try (InputStream text = SyncFaults.class.getResourceAsStream(SOURCE)) {
-      Files.write(source, text.readAllBytes());
-    }
-    List<String> compiler =
-        List.of(
-            "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
-    try {
-      SystemCommand.run(compiler, "");
-    } catch (IOException e) {
-      throw new IOException("no C compiler; install gcc and libc6-dev (" + e.getMessage() + ")", e);
-    }
-    return new SyncFaults(library);
+    return new SyncFaults(SharedLibrary.compile("syncs", directory));
   }
 
   /**
