@@ -48,6 +48,8 @@ public final class ConfigLoader {
     if (bytes.matches("[0-9]{1,13}")) {
       long limitMib = Long.parseLong(bytes) / Units.MIB;
       addShare(StorageConfig.BLOCK_CACHE, (limitMib - 1024) / 4, 64, 1 << 20);
+      // Below 2 GiB, more would come out of the heap's reserve.
+      addShare(StorageConfig.WRITE_BUFFER, limitMib < 2048 ? 0 : limitMib / 16, 64, 4096);
       addShare(
           WatchConfig.MEMORY,
           (limitMib - 384) / 16,

@@ -27,7 +27,7 @@ public record StorageConfig(SettingValues values) {
       SECTION.add(
           "storage.write-buffer",
           SettingTypes.bytes(MIB, 64 * GIB),
-          "64MiB",
+          "128MiB",
           "Memory for the memtables of all tablets on disk; outside the Java heap.");
 
   public long writeBuffer() {
@@ -39,7 +39,8 @@ public record StorageConfig(SettingValues values) {
           "storage.memtable",
           SettingTypes.bytes(64 * KIB, GIB),
           "16MiB",
-          "A tablet's memtable is flushed at this size. At most storage.write-buffer.");
+          "A small tablet's memtable is flushed at this size, a large tablet's at up to four times"
+              + " this. At most storage.write-buffer, and capped at a quarter of it.");
 
   public long memtable() {
     return values.get(MEMTABLE);

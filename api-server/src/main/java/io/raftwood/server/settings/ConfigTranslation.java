@@ -212,7 +212,7 @@ public final class ConfigTranslation {
     return new RocksDbSettings(
         storage.blockCache(),
         storage.writeBuffer(),
-        storage.memtable(),
+        Math.min(storage.memtable(), storage.writeBuffer() / RocksDbSettings.MEMTABLES_MIN),
         storage.backgroundThreads(),
         storage.blobFiles());
   }

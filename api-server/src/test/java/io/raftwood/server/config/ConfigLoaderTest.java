@@ -3,6 +3,7 @@ package io.raftwood.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.raftwood.server.settings.ConfigTranslation;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,21 @@ class ConfigLoaderTest {
     List<String> set = List.of("storage.block-cache=1MiB");
     assertThat(ConfigLoader.load(Optional.empty(), limit, set).config().storage().blockCache())
         .isEqualTo(1 << 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"512,64", "2047,64", "2048,128", "8192,512", "131072,4096"})
+  void aMemoryLimitSizesTheWriteBuffer(long limitMib, long bufferMib) {
+    Map<String, String> limit = Map.of("RAFTWOOD_MEMORY_LIMIT", Long.toString(limitMib << 20));
+    assertThat(load(limit).config().storage().writeBuffer()).isEqualTo(bufferMib << 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write-buffer=64MiB,16", "write-buffer=16MiB,4", "memtable=64MiB,32"})
+  void theStoreTakesEveryMemtableThatIsAccepted(String set, long memtableMib) {
+    StorageConfig storage =
+        ConfigLoader.load(Optional.empty(), Map.of(), List.of("storage." + set)).config().storage();
+    assertThat(ConfigTranslation.storage(storage).memtableBytes()).isEqualTo(memtableMib << 20);
   }
 
   @ParameterizedTest
@@ -66,7 +82,7 @@ class ConfigLoaderTest {
     assertThat(config.raft().cliRpc()).isFalse();
     assertThat(config.raft().timeStepMax()).isEqualTo(Duration.ofDays(30));
     assertThat(config.storage().blockCache()).isEqualTo(268_435_456L);
-    assertThat(config.storage().writeBuffer()).isEqualTo(67_108_864L);
+    assertThat(config.storage().writeBuffer()).isEqualTo(134_217_728L);
     assertThat(config.storage().memtable()).isEqualTo(16_777_216L);
     assertThat(config.storage().backgroundThreads()).isEqualTo(2);
     assertThat(config.storage().flushInterval()).isEqualTo(Duration.ofSeconds(30));
@@ -168,7 +184,7 @@ class ConfigLoaderTest {
         "raft.queue-bytes-max=1B | allowed: 1MiB..64GiB",
         "storage.block-cache=99999999TiB | too large",
         "storage.write-buffer=0 | allowed: 1MiB..64GiB",
-        "storage.memtable=65MiB | is above storage.write-buffer, 64MiB",
+        "storage.memtable=129MiB | is above storage.write-buffer, 128MiB",
         "storage.background-threads=65 | allowed: 1..64",
         "storage.flush-interval=2d | allowed: 1s..1d",
         "cluster.data-groups=65 | allowed: 1..64",

@@ -11,16 +11,20 @@ package io.raftwood.storage.rocksdb;
  * @param backgroundThreads flushes and compactions that run at once, 1..64. RocksDB's thread pool
  *     belongs to the process, so the largest wish in the process counts
  * @param blobFiles whether tablets that are allowed to may write blob files
+ * @param memtablesGrow whether large tablets get larger memtables and levels ({@link LsmShape})
  */
 public record RocksDbSettings(
     long blockCacheBytes,
     long writeBufferBytes,
     long memtableBytes,
     int backgroundThreads,
-    boolean blobFiles) {
+    boolean blobFiles,
+    boolean memtablesGrow) {
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
-  private static final int MEMTABLES_MIN = 4;
+
+  /** The write buffer holds at least so many memtables. */
+  public static final int MEMTABLES_MIN = 4;
 
   /** 256 MiB of cache, 64 MiB of memtables at 8 MiB each, 2 threads. */
   public static final RocksDbSettings DEFAULT =
@@ -33,10 +37,20 @@ public record RocksDbSettings(
     check("backgroundThreads", backgroundThreads, 1, 64);
   }
 
-  /** Without blob files. */
+  /** For tablets on disk, of any size. */
+  public RocksDbSettings(
+      long blockCacheBytes,
+      long writeBufferBytes,
+      long memtableBytes,
+      int backgroundThreads,
+      boolean blobFiles) {
+    this(blockCacheBytes, writeBufferBytes, memtableBytes, backgroundThreads, blobFiles, true);
+  }
+
+  /** Without blob files, and with memtables of a fixed size. */
   public RocksDbSettings(
       long blockCacheBytes, long writeBufferBytes, long memtableBytes, int backgroundThreads) {
-    this(blockCacheBytes, writeBufferBytes, memtableBytes, backgroundThreads, false);
+    this(blockCacheBytes, writeBufferBytes, memtableBytes, backgroundThreads, false, false);
   }
 
   private static void check(String name, long value, long min, long max) {

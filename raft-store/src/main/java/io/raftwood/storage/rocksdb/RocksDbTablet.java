@@ -61,6 +61,7 @@ final class RocksDbTablet implements Tablet {
     garbage = new DeletedSpace(db, blobs, compactions, shared.compactionBytes());
     rows = new CommittedRows(db, shared, garbage);
     applying = new ApplyView(this, shared.applying());
+    shared.shapes().adjust(db);
     shared.brake().watch(group, compactions);
     scans = new Scans(gate, db, shared.reading(), rows.gaps(), new ScanCompactions(this::compact));
   }
@@ -205,6 +206,7 @@ final class RocksDbTablet implements Tablet {
           boolean allowed = blobs.isAllowed();
           rows.write();
           db.flush(shared.flushing());
+          shared.shapes().adjust(db);
           if (allowed) {
             blobs.adjust();
           }
@@ -308,6 +310,7 @@ final class RocksDbTablet implements Tablet {
 
   private void closeDatabase() {
     try {
+      shared.shapes().forget(db);
       garbage.release();
       db.closeE();
     } catch (RocksDBException e) {

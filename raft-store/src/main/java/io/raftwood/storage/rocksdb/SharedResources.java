@@ -39,8 +39,11 @@ final class SharedResources implements AutoCloseable {
   /** The part of the block cache that indexes and filters have to themselves. */
   private static final double FILTERS_SHARE = 0.5;
 
-  /** The size of a piece of an index or a filter. */
-  private static final long METADATA_BYTES = 4096;
+  /**
+   * The size of an index partition, so most files have one. A filter partition gets only the
+   * percent of it that {@link #BLOCK_FREE_PERCENT_MAX} leaves: 2.6 KiB.
+   */
+  private static final long METADATA_BYTES = 256 << 10;
 
   /** RocksDB looks for the blocks of a deleted file until hardly any of them is cached. */
   private static final int UNCACHE_AGGRESSIVENESS = 500;
@@ -61,20 +64,7 @@ final class SharedResources implements AutoCloseable {
   private static final int BLOCK_FREE_PERCENT_MAX = 99;
 
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
-  private static final int LEVEL_0_FILES = 2;
-
-  /**
-   * A tablet's memtable is this many lists, which are flushed together: a list of 4 MiB takes half
-   * the time for an insertion that one of 16 MiB takes, since more of it is in the processor's
-   * cache, and what goes to disks stays the same. Eight or sixteen lists gain nothing more, and
-   * smaller memtables write a third more to disks.
-   */
-  private static final int LISTS_PER_MEMTABLE = 4;
-
-  /** RocksDB's least size of a list. */
-  private static final long LIST_BYTES_MIN = 64 << 10;
-
-  private static final int MEMTABLES_PER_TABLET = 4;
+  private static final int MEMTABLES_PER_FILE = 2;
 
   /**
    * One compaction reads at most so many memtables' worth of files, and needs as much free disk:
@@ -99,18 +89,20 @@ final class SharedResources implements AutoCloseable {
   private final Deque<RocksObject> owned = new ArrayDeque<>();
   private final LRUCache blockCache;
   private final LRUCache memtableAccount;
+  private final LsmShapes shapes;
   private final Options creating;
   private final Options opening;
   private final Reading reading;
   private final WriteOptions writing;
-  private final FlushOptions flushing;
-  private final FlushOptions relieving;
+  private final Flushes flushes;
   private final RocksDbSettings settings;
   private final RowCache rows = new RowCache();
   private final RangeCache ranges = new RangeCache(rows);
   private final ApplyView.Caches applying = new ApplyView.Caches(rows::owner);
   private final RowMemory unwritten = new RowMemory();
   private final CompactionBrake brake;
+
+  private record Flushes(FlushOptions awaited, FlushOptions started) {}
 
   SharedResources(RocksDbSettings settings, DiskReads disk) {
     blockCache =
@@ -130,6 +122,7 @@ final class SharedResources implements AutoCloseable {
     brake =
         new CompactionBrake(
             rate::setBytesPerSecond, abort -> new Thread(abort, "compaction-abort").start());
+    shapes = new LsmShapes(settings, brake::freeBytes);
     opening.setRateLimiter(rate).setDelayedWriteRate(DELAYED_WRITE_BYTES);
     setMemory(opening, settings, writeBuffers);
     setTables(opening, settings);
@@ -140,8 +133,10 @@ final class SharedResources implements AutoCloseable {
     reading = Reading.of(disk);
     writing = own(new WriteOptions()).setDisableWAL(true);
     // Waiting is right even when it stalls writes: the callers want the data on disk.
-    flushing = own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
-    relieving = own(new FlushOptions()).setWaitForFlush(false).setAllowWriteStall(true);
+    flushes =
+        new Flushes(
+            own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true),
+            own(new FlushOptions()).setWaitForFlush(false).setAllowWriteStall(true));
     this.settings = settings;
   }
 
@@ -170,13 +165,9 @@ final class SharedResources implements AutoCloseable {
 
   private static void setMemory(
       Options options, RocksDbSettings settings, WriteBufferManager writeBuffers) {
-    long listBytes = Math.max(LIST_BYTES_MIN, settings.memtableBytes() / LISTS_PER_MEMTABLE);
-    int lists = (int) (settings.memtableBytes() / listBytes);
+    LsmShape.small(settings).setIn(options);
     options
         .setWriteBufferManager(writeBuffers)
-        .setWriteBufferSize(listBytes)
-        .setMinWriteBufferNumberToMerge(lists)
-        .setMaxWriteBufferNumber(MEMTABLES_PER_TABLET * lists)
         // One thread writes to a tablet: RocksDB then begins each search where the last one ended.
         .setAllowConcurrentMemtableWrite(false)
         // Most lookups are of rows that the memtable does not have: a filter says so in one cache
@@ -199,7 +190,7 @@ final class SharedResources implements AutoCloseable {
                 // And otherwise data blocks drive them out, and each lookup reads them again.
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setOptimizeFiltersForMemory(true)
-                // In pieces: where they do not all fit, a lookup reads a few KiB of them, not all.
+                // In pieces: where the filters do not all fit, a lookup reads a few KiB of them.
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)
                 .setMetadataBlockSize(METADATA_BYTES)
@@ -208,12 +199,7 @@ final class SharedResources implements AutoCloseable {
         // Level 0 is rewritten soon; below it LZ4 saves disk and snapshot transfer.
         .setCompressionPerLevel(
             List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
-        // A walk looks into every file of level 0, a lookup into the filter of each: few large
-        // ones.
-        .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
-        // As large as what level 0 holds when it is compacted, twice over.
-        .setMaxBytesForLevelBase(2 * LEVEL_0_FILES * settings.memtableBytes())
-        .setTargetFileSizeBase(LEVEL_0_FILES * settings.memtableBytes())
+        .setTargetFileSizeBase(MEMTABLES_PER_FILE * settings.memtableBytes())
         .setMaxCompactionBytes(MEMTABLES_PER_COMPACTION * settings.memtableBytes())
         // BlobPolicy turns blob files on.
         .setMinBlobSize(BlobPolicy.VALUE_BYTES_MIN)
@@ -264,12 +250,12 @@ final class SharedResources implements AutoCloseable {
   }
 
   FlushOptions flushing() {
-    return flushing;
+    return flushes.awaited();
   }
 
   /** Options that start a flush without waiting for it. */
   FlushOptions relieving() {
-    return relieving;
+    return flushes.started();
   }
 
   /** From this size on a tablet may write blob files. */
@@ -285,6 +271,10 @@ final class SharedResources implements AutoCloseable {
   /** What one round of collecting blob files copies, at least. */
   long blobRoundBytes() {
     return MEMTABLES_PER_BLOB_ROUND * settings.memtableBytes();
+  }
+
+  LsmShapes shapes() {
+    return shapes;
   }
 
   CompactionBrake brake() {

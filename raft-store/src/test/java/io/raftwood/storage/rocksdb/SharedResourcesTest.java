@@ -6,11 +6,13 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -60,6 +62,27 @@ class SharedResourcesTest {
       assertThat(shared.blockCacheUsage()).isLessThan(1 << 20);
       assertThat(db.get(new byte[] {2})).hasSize(4 << 20);
       assertThat(shared.blockCacheUsage()).isGreaterThan(4 << 20);
+    }
+  }
+
+  @Test
+  void aFilterPartitionCoversThousandsOfKeys() throws RocksDBException {
+    RocksDbLibrary.load(directory.resolve("native"));
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
+        RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
+      for (int row = 0; row < 40_000; row += 2) {
+        db.put(shared.writing(), ByteBuffer.allocate(4).putInt(row).array(), new byte[1]);
+      }
+      db.compactRange();
+    }
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT, DiskReads.INLINE);
+        RocksDB db = RocksDB.open(shared.opening(), directory.resolve("db").toString())) {
+      db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      long before = db.getPerfContext().getFilterBlockReadCount();
+      for (int row = 1; row < 40_000; row += 20) {
+        assertThat(db.get(ByteBuffer.allocate(4).putInt(row).array())).isNull();
+      }
+      assertThat(db.getPerfContext().getFilterBlockReadCount() - before).isBetween(5L, 20L);
     }
   }
 
