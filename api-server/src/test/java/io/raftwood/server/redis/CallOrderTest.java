@@ -129,6 +129,18 @@ class CallOrderTest {
   }
 
   @Test
+  void execAfterAFailedWatchDoesNothing() throws IOException {
+    server.store.fail(new GroupUnavailableException("no leader"), options -> true);
+    String transaction = "MULTI\r\nPING\r\nEXEC\r\n";
+    String executed = "+OK\r\n+QUEUED\r\n*1\r\n+PONG\r\n";
+    assertThat(replies("WATCH k\r\n" + transaction + transaction))
+        .startsWith("-CLUSTERDOWN")
+        .contains("+QUEUED\r\n-EXECABORT")
+        .endsWith(executed);
+    assertThat(replies("WATCH k\r\nUNWATCH\r\n" + transaction)).endsWith(executed);
+  }
+
+  @Test
   void listingsKeepTheirPlace() throws IOException {
     assertThat(replies("SET k 1\r\nDBSIZE\r\nDEL k\r\nDBSIZE\r\n"))
         .isEqualTo("+OK\r\n:1\r\n:1\r\n:0\r\n");

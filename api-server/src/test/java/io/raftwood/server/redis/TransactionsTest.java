@@ -80,6 +80,13 @@ class TransactionsTest {
     assertThat(last(client, "GET k")).isEqualTo("$1\r\n2\r\n");
   }
 
+  @Test
+  void aWatchThatFailedBesideAnotherCountsAsAChange() throws IOException {
+    assertThat(client.ask("WATCH", "k".repeat(100_000))).startsWith("-ERR");
+    assertThat(last(client, "WATCH k", "MULTI", "INCR k", "EXEC")).isEqualTo(CHANGED);
+    assertThat(last(client, "WATCH k", "MULTI", "INCR k", "EXEC")).isEqualTo("*1\r\n:1\r\n");
+  }
+
   /** The client has acted on a value that is gone. */
   @Test
   void aKeyThatWasSeenAndIsGoneAgainHasChanged() throws IOException {

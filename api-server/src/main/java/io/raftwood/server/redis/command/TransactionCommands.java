@@ -91,11 +91,13 @@ public final class TransactionCommands {
       throw Refusals.forbidden(session.user(), "watch");
     }
     Refusals.requireDatabase(session.user(), session.database());
+    transaction.beginWatch();
     List<Watched> keys =
         RedisSyntax.keys(arguments).stream()
             .map(key -> new Watched(session.database(), key))
             .toList();
     if (transaction.hasChanged()) {
+      transaction.endWatch();
       return CompletableFuture.completedFuture(OK);
     }
     return caller
@@ -113,6 +115,7 @@ public final class TransactionCommands {
         return error.get();
       }
     }
+    transaction.endWatch();
     return RedisReply.OK;
   }
 

@@ -33,6 +33,9 @@ public final class OpenTransaction {
   private boolean refused;
   private boolean changed;
 
+  /** How many {@code WATCH} calls have begun and not succeeded. */
+  private int failedWatches;
+
   /** The database of the last queued {@code SELECT}. */
   private Optional<Integer> selected = Optional.empty();
 
@@ -165,6 +168,16 @@ public final class OpenTransaction {
         RedisReply.Error.of("a transaction has at most %d %s".formatted(most, what)));
   }
 
+  /** Begins a {@code WATCH}. Unless {@link #endWatch} follows, {@code EXEC} executes nothing. */
+  public void beginWatch() {
+    failedWatches++;
+  }
+
+  /** The {@code WATCH} has all its keys. */
+  public void endWatch() {
+    failedWatches--;
+  }
+
   /** Watches {@code key} at its current {@code revision}, unless it is already watched. */
   public Optional<RedisReply.Error> watch(Watched key, long revision) {
     if (watched.containsKey(key)) {
@@ -198,7 +211,15 @@ public final class OpenTransaction {
 
   /** Closes the transaction. Its requests keep their memory until {@link #settle}. */
   public Ended end() {
-    Ended ended = new Ended(calls, Map.copyOf(watched), refused, changed);
+    // A client that watches keys is prepared for nil, and tries again. Others need an error.
+    boolean unguarded = failedWatches > 0;
+    Ended ended =
+        new Ended(
+            calls,
+            Map.copyOf(watched),
+            refused || unguarded && watched.isEmpty(),
+            changed || unguarded);
+    failedWatches = 0;
     calls = new ArrayList<>();
     watched.clear();
     open = false;
