@@ -14,7 +14,9 @@ import java.util.Optional;
 public final class PendingChanges implements ChangeSink {
   private final ChangeBuffer records = new ChangeBuffer();
   private final ChangeBuffer events = new ChangeBuffer();
+  private final KeyStamps stamps = new KeyStamps();
   private final boolean wanted;
+  private long commandRevision;
   private boolean eventsWanted;
   private boolean originsWanted;
   private long origin;
@@ -52,6 +54,7 @@ public final class PendingChanges implements ChangeSink {
    * @param clockMillis the group's time
    */
   public void begin(long revision, long clockMillis) {
+    commandRevision = revision;
     records.begin(revision, clockMillis);
     events.begin(revision, clockMillis);
     restored = Optional.empty();
@@ -74,6 +77,7 @@ public final class PendingChanges implements ChangeSink {
 
   @Override
   public void event(int database, EventName name, int type, Bytes key) {
+    stamps.stamp(key, commandRevision);
     if (eventsWanted) {
       ChangeLayout.Content content = KeyEvent.content(database, name, type, key, origin);
       if (name != EventName.RESTORE || isNewlyRestored(content.what())) {
@@ -137,6 +141,11 @@ public final class PendingChanges implements ChangeSink {
   public List<Event> events() {
     Bytes encoded = Bytes.wrap(Arrays.copyOf(events.buffer().array(), events.length()));
     return new EncodedChanges(encoded).decode().stream().map(Event::of).toList();
+  }
+
+  /** When each key has last had an event, committed or not. */
+  public KeyStamps stamps() {
+    return stamps;
   }
 
   public int eventBytes() {

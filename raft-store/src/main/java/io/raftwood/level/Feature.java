@@ -110,6 +110,9 @@ public enum Feature {
   /** Users can be confined to databases. */
   CONFINED_USERS(7),
 
+  /** Nodes ask when keys have last changed, to order the reads of several groups. */
+  KEY_STAMPS(8),
+
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

@@ -2,6 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.failure.OverloadedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,7 +13,8 @@ import java.util.function.Supplier;
  *
  * <p>Commands of a group are applied in the order in which they were added. Those that share a log
  * position are applied as one, and fail together if no reply arrives. Nothing is promised between
- * groups (but see {@link #orderNext}), nor between commands and queries.
+ * groups (but see {@link #orderNext} and {@link #orderNextQuery}), nor between commands and
+ * queries.
  *
  * <p>Not thread-safe. Futures complete and fail as those of {@link GroupClient}.
  */
@@ -30,6 +32,15 @@ public interface Bundle {
    * SlotsMovedException}, and so do all later commands.
    */
   default void orderNext(Optional<Object> kind) {}
+
+  /**
+   * Makes the next query take effect after the earlier ones that were announced so, in any group.
+   * It does not follow a split, but fails with {@code SlotsMovedException}.
+   *
+   * @param keys Redis keys, one of which has an event whenever a command changes the result; none
+   *     if there are no such keys
+   */
+  default void orderNextQuery(Supplier<List<Bytes>> keys) {}
 
   /**
    * Adds a query. It fails with {@link OverloadedException} if earlier replies leave no space for

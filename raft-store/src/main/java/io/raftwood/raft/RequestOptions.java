@@ -73,6 +73,12 @@ public record RequestOptions(
         origins);
   }
 
+  /** These options with another deadline. */
+  public RequestOptions until(Deadline end) {
+    return new RequestOptions(
+        consistency, staleFallback, end, idempotencyKey, executor, bundle, plannedAt, origins);
+  }
+
   /** These options with another idempotency key. */
   public RequestOptions withKey(Optional<Bytes> key) {
     return new RequestOptions(

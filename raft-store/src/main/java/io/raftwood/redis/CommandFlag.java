@@ -30,6 +30,9 @@ public enum CommandFlag {
 
   /** It can use keys that its arguments do not name. */
   UNDECLARED_KEYS,
+
+  /** A read of what consumer groups have delivered, which changes without a keyspace event. */
+  SHOWS_DELIVERIES,
   /**
    * A write whose reply shows stored data. It also needs the role {@code read}, and its reply may
    * have 1 MiB instead of 64 KiB.

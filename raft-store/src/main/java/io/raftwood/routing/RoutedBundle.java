@@ -34,15 +34,16 @@ import java.util.stream.Stream;
 
 /**
  * A {@link Bundle} that batches requests by group. A group's commands are sent as a few {@link
- * BundleCodec} commands, sequentially, to keep their order; its queries are sent at once. After a
- * split, what was not applied is regrouped in its original order.
+ * BundleCodec} commands, sequentially, to keep their order; its queries are sent at once, unless
+ * they are {@link OrderedReads}. After a split, what was not applied is regrouped in its original
+ * order.
  */
 final class RoutedBundle implements Bundle {
   /** A bundle fills one log entry at most, unless its first command alone does. */
   private static final int BYTES_MAX = ProposalQueue.BYTES_PER_ENTRY;
 
   /** The placeholder group while the cluster map is unknown or the slot rule changes. */
-  private static final String UNKNOWN = "";
+  static final String UNKNOWN = "";
 
   private final RequestRouter router;
   private final Optional<RetryKeys> keys;
@@ -50,11 +51,13 @@ final class RoutedBundle implements Bundle {
   private final Map<Reading, List<Asked<Query>>> queries = new LinkedHashMap<>();
 
   private final List<Asked<Command>> inOrder = new ArrayList<>();
+  private final List<OrderedReads.Read> ordered = new ArrayList<>();
   private final int slotEpoch;
   private boolean atomic;
   private boolean sent;
   private boolean counted;
   private Optional<Object> nextKind = Optional.empty();
+  private Optional<Supplier<List<Bytes>>> nextKeys = Optional.empty();
 
   /** By group, the kind that all its commands have, if there is one; see {@link #orderNext}. */
   private final Map<String, Optional<Object>> kinds = new HashMap<>();
@@ -103,13 +106,28 @@ final class RoutedBundle implements Bundle {
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
     Asked<Query> asked =
         new Asked<>(owner, query, Optional.empty(), options.alone(), new CompletableFuture<>());
-    gatherQuery(asked);
+    if (nextKeys.isEmpty()) {
+      gatherQuery(asked);
+    } else {
+      groupOf(asked)
+          .map(
+              group ->
+                  new OrderedReads.Read(
+                      group, owner, query, nextKeys.get(), asked.options(), asked.reply()))
+          .ifPresent(ordered::add);
+      nextKeys = Optional.empty();
+    }
     return asked.reply();
   }
 
   @Override
   public void orderNext(Optional<Object> kind) {
     nextKind = kind;
+  }
+
+  @Override
+  public void orderNextQuery(Supplier<List<Bytes>> named) {
+    nextKeys = Optional.of(named);
   }
 
   private boolean couldOvertake(String group, Optional<Object> kind) {
@@ -179,6 +197,9 @@ final class RoutedBundle implements Bundle {
   @Override
   public void send() {
     sent = true;
+    if (!ordered.isEmpty()) {
+      new OrderedReads(router, ordered, slotEpoch).send();
+    }
     if (router.locator().slotEpoch() != slotEpoch) {
       // Two commands on one key may have been gathered for different groups.
       resend(inOrder, queries.values().stream().flatMap(List::stream).toList());
@@ -202,6 +223,7 @@ final class RoutedBundle implements Bundle {
     commands.clear();
     inOrder.clear();
     queries.clear();
+    ordered.clear();
   }
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {

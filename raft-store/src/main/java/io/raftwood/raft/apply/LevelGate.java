@@ -1,9 +1,11 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
@@ -71,6 +73,9 @@ public final class LevelGate {
   }
 
   private int needed(Query query) {
+    if (query.family() == StampQuery.FAMILY) {
+      return Feature.KEY_STAMPS.level();
+    }
     if (query.family() == Transaction.FAMILY) {
       return needed(TransactionCodec.decode(query.payload()));
     }

@@ -1,8 +1,8 @@
 package io.raftwood.raft.apply;
 
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.machine.Machine;
-import io.raftwood.raft.transaction.Transaction;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +15,8 @@ final class MachineTable {
   MachineTable(List<Machine> machines) {
     for (Machine machine : machines) {
       int family = machine.family();
-      if (family <= KernelCommand.FAMILY || family >= Transaction.FAMILY) {
-        throw new IllegalArgumentException("family " + family + " is not within 1..253");
+      if (family <= KernelCommand.FAMILY || family >= StampQuery.FAMILY) {
+        throw new IllegalArgumentException("family " + family + " is not within 1..252");
       }
       if (byFamily[family] != null) {
         throw new IllegalArgumentException("two machines of family " + family);

@@ -9,6 +9,7 @@ import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.Machine;
@@ -21,6 +22,7 @@ import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Dispatches queries to the state machine of their family. Thread-safe; runs on the calling thread,
@@ -28,6 +30,7 @@ import java.util.List;
  */
 public final class QueryRunner {
   private final MachineTable machines;
+  private final ToLongFunction<Bytes> stamps;
 
   /**
    * Queries for these machines.
@@ -35,6 +38,11 @@ public final class QueryRunner {
    * @throws IllegalArgumentException when two machines have the same family, or one has family 0
    */
   public QueryRunner(List<Machine> machines) {
+    this(machines, key -> Long.MAX_VALUE);
+  }
+
+  QueryRunner(List<Machine> machines, ToLongFunction<Bytes> stamps) {
+    this.stamps = stamps;
     this.machines = new MachineTable(machines);
   }
 
@@ -82,6 +90,9 @@ public final class QueryRunner {
   private Bytes one(QueryContext context, Query query) {
     if (query.family() == Transaction.FAMILY) {
       return transaction(context, query.payload());
+    }
+    if (query.family() == StampQuery.FAMILY) {
+      return StampQuery.evaluate(query.payload(), Position.read(context.view()).revision(), stamps);
     }
     Machine machine =
         machines

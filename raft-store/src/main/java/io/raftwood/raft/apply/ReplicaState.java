@@ -109,7 +109,7 @@ public final class ReplicaState implements AutoCloseable {
     this.ring = ring;
     this.events = events;
     this.applier = new EntryApplier(machines, changes, containment);
-    this.queries = new QueryRunner(machines);
+    this.queries = new QueryRunner(machines, changes.stamps()::of);
     this.levels = new LevelGate(group, machines);
     this.hashes = hashes;
     memory =
@@ -117,12 +117,13 @@ public final class ReplicaState implements AutoCloseable {
             ? WorkingMemory.OF_PROCESS
             : WorkingMemory.UNBOUNDED;
     Tablet tablet = store.open(group);
-    applier.load(tablet);
-    publish(tablet);
-    restartRings();
+    load(tablet);
   }
 
-  private void restartRings() {
+  private void load(Tablet tablet) {
+    applier.load(tablet);
+    changes.stamps().stampAll(applier.position().revision());
+    publish(tablet);
     ChangePosition present = ChangePosition.behind(applier.position().revision());
     ring.restart(present);
     events.restart(present);
@@ -335,9 +336,7 @@ public final class ReplicaState implements AutoCloseable {
   public void install(Path checkpoint) {
     Tablet old = view.tablet;
     Tablet installed = store.install(group, checkpoint);
-    applier.load(installed);
-    publish(installed);
-    restartRings();
+    load(installed);
     held.releaseAll();
     hashes.cancelAll();
     old.close();

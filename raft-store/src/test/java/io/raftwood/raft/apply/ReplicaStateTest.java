@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
@@ -14,6 +16,7 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
@@ -136,6 +139,25 @@ class ReplicaStateTest {
     apply(state, 4, 1, T, barrier(43));
     assertThat(others.find(43).orElseThrow().join())
         .isNotEqualTo(hashes.find(43).orElseThrow().join());
+  }
+
+  @Test
+  void aKeysStampIsNeverBelowTheRevisionOfItsLastEvent() {
+    Query stamps = StampQuery.of(List.of(List.of(Bytes.utf8("row1")), List.of(Bytes.utf8("row2"))));
+    List<Machine> machines = List.of(new FirstRowMachine());
+    assertThat(new LevelGate(GROUP, machines).refusal(stamps, 7)).isPresent();
+    try (ReplicaState one = new ReplicaState(GROUP, new InMemoryTablets(), machines, hashes)) {
+      apply(one, 1, 1, T, overwrite(1));
+      assertThat(StampQuery.result(one.query(stamps, ReadConsistency.LOCAL).result()))
+          .isEqualTo(new StampQuery.Result(1, List.of(1L, 1L)));
+      apply(one, 2, 1, T, overwrite(2));
+      apply(one, 3, 1, T, overwrite(3));
+      assertThat(StampQuery.result(one.query(stamps, ReadConsistency.LOCAL).result()))
+          .isEqualTo(new StampQuery.Result(3, List.of(1L, 2L)));
+    }
+    state.install(checkpoint(7, "new"));
+    assertThat(StampQuery.result(state.query(stamps, ReadConsistency.LOCAL).result()))
+        .isEqualTo(new StampQuery.Result(1, List.of(1L, 1L)));
   }
 
   @Test
@@ -328,6 +350,7 @@ class ReplicaStateTest {
     @Override
     public Bytes apply(ApplyContext context, Bytes command) {
       context.batch().put(JournalMachine.row(1), command);
+      context.changes().event(EventName.SET, KeyEvent.STRING, command);
       return Bytes.EMPTY;
     }
 

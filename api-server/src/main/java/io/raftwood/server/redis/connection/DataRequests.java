@@ -213,6 +213,7 @@ final class DataRequests {
     List<CompletableFuture<Replicated<RedisReply>>> replies = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
       bundle.orderNext(Wakeups.kindOf(call.data().orElseThrow()));
+      bundle.orderNextQuery(() -> Neighbours.keysThatShowChanges(call));
       CompletableFuture<Replicated<RedisReply>> reply = execute(call, options);
       boolean leftOut = Neighbours.spansGroups(reply);
       // A request that is left out begins the next bundle. If it began this one, it runs alone.

@@ -2,20 +2,33 @@ package io.raftwood.server.redis.connection;
 
 import static io.raftwood.concurrent.Futures.failure;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.SlotsMovedException;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
 import io.raftwood.server.redis.session.ParsedRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells which calls of a bundle have to be sent again alone. */
+/** Tells which calls of a bundle have to be sent again. */
 final class Neighbours {
   private Neighbours() {}
+
+  /** The keys of a read, or none if a write can change its reply without an event of theirs. */
+  static List<Bytes> keysThatShowChanges(ParsedRequest read) {
+    return read.has(CommandFlag.SCRIPT)
+            || read.has(CommandFlag.UNDECLARED_KEYS)
+            || read.has(CommandFlag.SHOWS_DELIVERIES)
+        ? List.of()
+        : RedisTransaction.keys(read.data().orElseThrow());
+  }
 
   /**
    * Whether the bundle caused the failure. On a full disk a delete is rejected along with an

@@ -11,6 +11,7 @@ import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.StoredGroup;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
@@ -29,7 +30,8 @@ public final class PendingCommands {
           CommandSpec.write("xack", -4, PendingCommands::acknowledge)
               .with(ALLOWED_WHEN_FULL, TAKES_JOBS)
               .replayed(Replay.ELEMENTS_OF_GROUP),
-          CommandSpec.read("xpending", -3, PendingCommands::pending));
+          CommandSpec.read("xpending", -3, PendingCommands::pending)
+              .with(CommandFlag.SHOWS_DELIVERIES));
 
   private PendingCommands() {}
 

@@ -9,6 +9,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -67,8 +68,9 @@ public final class StreamInfoCommands {
   private static CommandSpec subcommand(
       String name, int arity, Function<StreamInfoCommands, RedisReply> body) {
     return CommandSpec.of(
-        new CommandSignature("xinfo|" + name, arity, false, 2, 2, 1),
-        (context, arguments) -> body.apply(new StreamInfoCommands(context, arguments)));
+            new CommandSignature("xinfo|" + name, arity, false, 2, 2, 1),
+            (context, arguments) -> body.apply(new StreamInfoCommands(context, arguments)))
+        .with(CommandFlag.SHOWS_DELIVERIES);
   }
 
   private RedisReply stream() {
