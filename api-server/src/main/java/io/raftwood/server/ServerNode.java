@@ -37,6 +37,7 @@ import io.raftwood.server.route.RestoreGroupClient;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
 import java.io.IOException;
@@ -191,5 +192,9 @@ public final class ServerNode implements AutoCloseable {
     node.longQueries.shutdown();
     backups.close();
     node.close();
+  }
+
+  DiskReads disk() {
+    return node.tablets.disk();
   }
 }

@@ -10,6 +10,7 @@ import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.log.Logging;
 import io.raftwood.server.log.StartupLogging;
+import io.raftwood.storage.DiskReads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ final class EmbeddedCluster implements Cluster {
       throw e;
     }
     return cluster;
+  }
+
+  DiskReads disk(int i) {
+    return nodes.get(i).disk();
   }
 
   LoadedConfig config(int i) {

@@ -3,6 +3,7 @@ package io.raftwood.server;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeExits;
+import io.raftwood.storage.DiskReads;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,10 @@ public final class EmbeddedNode implements NodeExits {
                 refused(why);
               }
             });
+  }
+
+  public DiskReads disk() {
+    return node.disk();
   }
 
   /** Whether a process would still run. */

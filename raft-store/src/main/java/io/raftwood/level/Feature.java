@@ -113,6 +113,8 @@ public enum Feature {
   /** Nodes ask when keys have last changed, to order the reads of several groups. */
   KEY_STAMPS(8),
 
+  /** A forwarded query can ask to be declined if it misses the caches. */
+  CACHED_QUERIES(8),
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

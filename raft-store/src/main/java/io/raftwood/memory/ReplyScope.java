@@ -1,6 +1,8 @@
 package io.raftwood.memory;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a query's working memory until its thread has passed the reply on. A result is copied up to
@@ -12,6 +14,9 @@ import java.util.concurrent.Executor;
  */
 public final class ReplyScope {
   private static final ThreadLocal<ReplyScope> OF_THREAD = ThreadLocal.withInitial(ReplyScope::new);
+
+  /** How long memory is kept for a thread that is stuck, or has stopped. */
+  private static final long HANDOVER_SECONDS = 1;
 
   private boolean open;
   private WorkingMemory.Grant kept;
@@ -45,6 +50,33 @@ public final class ReplyScope {
     } else {
       grant.release();
     }
+  }
+
+  /** Runs {@code task} on {@code executor}, in a scope that takes over this thread's memory. */
+  public static void handOver(Executor executor, Runnable task) {
+    ReplyScope scope = OF_THREAD.get();
+    WorkingMemory.Grant grant = scope.kept;
+    if (grant == null || !grant.isUsed()) {
+      executor.execute(task);
+      return;
+    }
+    scope.kept = null;
+    CompletableFuture<Void> taken = new CompletableFuture<>();
+    var unused =
+        taken
+            .orTimeout(HANDOVER_SECONDS, TimeUnit.SECONDS)
+            .exceptionally(
+                late -> {
+                  grant.release();
+                  return null;
+                });
+    around(executor)
+        .execute(
+            () -> {
+              taken.complete(null);
+              keep(grant);
+              task.run();
+            });
   }
 
   /** Releases the memory of this thread's previous query. */

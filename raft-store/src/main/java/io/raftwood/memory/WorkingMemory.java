@@ -134,6 +134,11 @@ public final class WorkingMemory {
       return slot;
     }
 
+    /** Whether this grant may hold memory. */
+    boolean isUsed() {
+      return used;
+    }
+
     /** Grows to {@code bytes} in all, if that needs no waiting. */
     public boolean tryGrow(long bytes) {
       return request(bytes, false).isDone();

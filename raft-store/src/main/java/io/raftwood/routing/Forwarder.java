@@ -11,6 +11,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.entry.IfCached;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -26,7 +27,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * Forwards requests to leaders, in batches. A message costs more than the request in it, so while
@@ -46,23 +46,20 @@ final class Forwarder {
   private static final int LARGE_BYTES = 16 << 10;
 
   private final PeerTransport transport;
-  private final Predicate<Query> isShort;
+  private final RequestRules rules;
   private final LongSupplier nanoTime;
   private final BatchDelay.Alarm alarm;
   private final Map<Destination, Lane> lanes = new ConcurrentHashMap<>();
 
   /**
-   * Queries that satisfy {@code isShort} may be batched.
+   * Queries that are short by {@code rules} may be batched.
    *
    * @param nanoTime as {@link System#nanoTime}
    */
   Forwarder(
-      PeerTransport transport,
-      Predicate<Query> isShort,
-      LongSupplier nanoTime,
-      BatchDelay.Alarm alarm) {
+      PeerTransport transport, RequestRules rules, LongSupplier nanoTime, BatchDelay.Alarm alarm) {
     this.transport = transport;
-    this.isShort = isShort;
+    this.rules = rules;
     this.nanoTime = nanoTime;
     this.alarm = alarm;
   }
@@ -98,6 +95,28 @@ final class Forwarder {
     if (!travelsWithOthers(request)) {
       return sendAlone(address, request, timeout);
     }
+    if (!(request instanceof ForwardRequest.Read read) || !rules.allowsIfCached()) {
+      return enqueue(address, request, timeout);
+    }
+    // A query that waits for the disk would hold up its lane, so it is declined and sent alone.
+    Deadline deadline = Deadline.after(timeout);
+    return enqueue(address, with(read, IfCached.wrap(read.query()), read.timeLeftMillis()), timeout)
+        .thenCompose(
+            reply -> {
+              if (!reply.result().equals(IfCached.MISSED)) {
+                return CompletableFuture.completedFuture(reply);
+              }
+              long left = Math.max(1, deadline.remainingMillis());
+              return sendAlone(address, with(read, read.query(), left), Duration.ofMillis(left));
+            });
+  }
+
+  private static ForwardRequest with(ForwardRequest.Read read, Query query, long millisLeft) {
+    return new ForwardRequest.Read(read.group(), millisLeft, read.consistency(), query);
+  }
+
+  private CompletableFuture<ForwardReply.Result> enqueue(
+      NodeAddress address, ForwardRequest request, Duration timeout) {
     Optional<ReadConsistency> consistency =
         request instanceof ForwardRequest.Read read
             ? Optional.of(read.consistency())
@@ -121,7 +140,7 @@ final class Forwarder {
           && command.payload().length() <= LARGE_BYTES;
     }
     Query query = ((ForwardRequest.Read) request).query();
-    return query.family() != BundleCodec.FAMILY && isShort.test(query);
+    return query.family() != BundleCodec.FAMILY && rules.isShort(query);
   }
 
   private CompletableFuture<ForwardReply.Result> sendAlone(

@@ -66,7 +66,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     this.forwarder =
         new Forwarder(
             transport,
-            rules::isShort,
+            rules,
             System::nanoTime,
             (nanos, task) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS));
     this.largeCommands = new LargeCommands(timer);

@@ -11,6 +11,11 @@ public interface RequestRules {
   /** Whether {@code query} is fast enough to be batched with others. */
   boolean isShort(Query query);
 
+  /** Whether every node knows {@link io.raftwood.raft.entry.IfCached}. */
+  default boolean allowsIfCached() {
+    return false;
+  }
+
   /** Why {@code command} must not be sent to any node now: one of them may be unable to read it. */
   default Optional<ReplicationException> refusal(Command command) {
     return Optional.empty();

@@ -1,6 +1,7 @@
 package io.raftwood.storage;
 
 import io.raftwood.concurrent.Daemons;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +53,9 @@ public final class DiskReads {
   public enum Lane {
     /** Queries. */
     SHORT("disk-read", 1),
-    /** Queries that have proved to need many reads, and housekeeping. */
+    /** Queries that have proved to need many reads. */
     LONG("disk-scan", 4),
-    /** Reads on behalf of apply. */
+    /** Reads on behalf of apply and of housekeeping. */
     AHEAD("disk-ahead", 1);
 
     private final String thread;
@@ -85,6 +86,10 @@ public final class DiskReads {
   /** The reads of one thread, in all stores. */
   private static final class Account {
     boolean pooled;
+
+    /** The cursors that the present limited work has open; null outside of it. */
+    List<GapCursor> cursors;
+
     long made;
     long limit = Long.MAX_VALUE;
   }
@@ -103,17 +108,35 @@ public final class DiskReads {
 
   /**
    * Runs {@code work}, which ends with {@link CacheMissException} if it needs more than {@code
-   * reads} reads of the disk. With 0 it never waits for the disk. Its cursors must not outlive it.
+   * reads} reads of the disk. With 0 it never waits for the disk. Its cursors end with it.
    */
   public static <T> T limited(int reads, Supplier<T> work) {
     Account account = ACCOUNT.get();
     long outer = account.limit;
     account.limit = account.made + reads;
+    List<GapCursor> outerCursors = account.cursors;
+    account.cursors = new ArrayList<>(0);
     try {
       return work.get();
     } finally {
+      account.cursors.forEach(GapCursor::close);
+      account.cursors = outerCursors;
       account.limit = outer;
     }
+  }
+
+  /**
+   * Returns {@code cursor}, which is closed with the present {@linkplain #limited limited work} at
+   * the latest. That can end at any read, and a cursor left open would keep its tablet from
+   * closing.
+   */
+  public static GapCursor scoped(GapCursor cursor) {
+    List<GapCursor> open = ACCOUNT.get().cursors;
+    if (open != null) {
+      open.removeIf(GapCursor::isClosed);
+      open.add(cursor);
+    }
+    return cursor;
   }
 
   /** Whether this thread may only read the caches now. */

@@ -152,6 +152,10 @@ public final class GapCursor implements StorageCursor {
     return segment().value();
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   @Override
   public void close() {
     if (!closed) {

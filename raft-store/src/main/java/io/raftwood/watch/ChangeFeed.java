@@ -35,8 +35,8 @@ public interface ChangeFeed {
    * position, so that the state and the later changes fit together. The snapshot may be slightly
    * stale.
    *
-   * <p>Runs on the calling thread if this node has a replica; a long query blocks it on storage
-   * reads. Fails as {@link #end}.
+   * <p>Runs on the calling thread if this node has a replica, unless it needs a slow disk. Fails as
+   * {@link #end}.
    */
   CompletableFuture<Placed> query(String group, Query query);
 

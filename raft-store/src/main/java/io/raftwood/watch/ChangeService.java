@@ -64,7 +64,8 @@ public final class ChangeService implements PeerService {
             .thenApply(any -> reply(replica.get(), question).encode());
       }
       if (question instanceof ChangeRequest.Ask ask) {
-        return CompletableFuture.supplyAsync(() -> reply(replica.get(), ask), queries);
+        return CompletableFuture.supplyAsync(() -> replica.get().queryMoment(ask.query()), queries)
+            .thenCompose(found -> found.thenApply(ChangeService::served));
       }
       return CompletableFuture.completedFuture(reply(replica.get(), question).encode());
     } catch (MalformedBytesException | OverloadedException e) {
@@ -72,8 +73,7 @@ public final class ChangeService implements PeerService {
     }
   }
 
-  private static Bytes reply(ChangeSource replica, ChangeRequest.Ask ask) {
-    ChangeSource.Moment found = replica.queryMoment(ask.query());
+  private static Bytes served(ChangeSource.Moment found) {
     return new ChangeReply.Served(
             ChangePosition.behind(found.revision()), found.slotEpoch(), found.result())
         .encode();

@@ -244,9 +244,13 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
           .thenApply(replied -> new Placed(replied.result(), replied.place(), replied.slotEpoch()));
     }
     try {
-      ChangeSource.Moment found = replica.get().queryMoment(query);
-      return CompletableFuture.completedFuture(
-          new Placed(found.result(), ChangePosition.behind(found.revision()), found.slotEpoch()));
+      return replica
+          .get()
+          .queryMoment(query)
+          .thenApply(
+              found ->
+                  new Placed(
+                      found.result(), ChangePosition.behind(found.revision()), found.slotEpoch()));
     } catch (GroupUnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }

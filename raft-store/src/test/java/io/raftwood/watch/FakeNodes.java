@@ -113,8 +113,8 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     }
 
     @Override
-    public Moment queryMoment(Query query) {
-      return new Moment(query.payload(), revision, 0);
+    public CompletableFuture<Moment> queryMoment(Query query) {
+      return CompletableFuture.completedFuture(new Moment(query.payload(), revision, 0));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.server.member;
 
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
@@ -26,6 +27,11 @@ record LevelRules(
   @Override
   public boolean isShort(Query query) {
     return shortQueries.test(query);
+  }
+
+  @Override
+  public boolean allowsIfCached() {
+    return Feature.CACHED_QUERIES.isEnabledAt(level.getAsInt());
   }
 
   @Override

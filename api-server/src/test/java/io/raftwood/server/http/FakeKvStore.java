@@ -133,10 +133,11 @@ final class FakeKvStore implements KvStore, ChangeSource {
   }
 
   @Override
-  public synchronized Moment queryMoment(Query query) {
+  public synchronized CompletableFuture<Moment> queryMoment(Query query) {
     QueryContext context = new QueryContext(tablet, clockMillis, FeatureLevel.NEWEST);
     Machine machine = query.family() == KvCommand.FAMILY ? MACHINE : new TreeMachine();
-    return new Moment(machine.query(context, query.payload()), index, 0);
+    return CompletableFuture.completedFuture(
+        new Moment(machine.query(context, query.payload()), index, 0));
   }
 
   /** From now on it knows no change from before. */

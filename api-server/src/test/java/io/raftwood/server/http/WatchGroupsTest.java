@@ -173,7 +173,7 @@ class WatchGroupsTest {
           }
 
           @Override
-          public Moment queryMoment(Query query) {
+          public CompletableFuture<Moment> queryMoment(Query query) {
             asked.incrementAndGet();
             return behind.queryMoment(query);
           }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import java.util.concurrent.CompletableFuture;
 
 /** A replica as a source of changes for watchers. Thread-safe. */
 public interface ChangeSource {
@@ -11,11 +12,11 @@ public interface ChangeSource {
   ChangeRing changes();
 
   /**
-   * Evaluates a query on one snapshot, which may be a little old. Blocks on storage reads.
-   *
-   * @throws GroupUnavailableException when this replica has stopped
+   * Evaluates a query on one snapshot, which may be a little old. Runs on the calling thread,
+   * unless it needs a slow disk. Throws, or fails with, {@link GroupUnavailableException} when this
+   * replica has stopped.
    */
-  Moment queryMoment(Query query);
+  CompletableFuture<Moment> queryMoment(Query query);
 
   /** A view of this replica whose changes come from {@code ring}. */
   default ChangeSource showing(ChangeRing ring) {
@@ -26,7 +27,7 @@ public interface ChangeSource {
       }
 
       @Override
-      public Moment queryMoment(Query query) {
+      public CompletableFuture<Moment> queryMoment(Query query) {
         return ChangeSource.this.queryMoment(query);
       }
     };

@@ -1,7 +1,7 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.raft.entry.IfCached;
 import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.machine.Machine;
 import java.util.List;
 import java.util.Objects;
@@ -15,8 +15,8 @@ final class MachineTable {
   MachineTable(List<Machine> machines) {
     for (Machine machine : machines) {
       int family = machine.family();
-      if (family <= KernelCommand.FAMILY || family >= StampQuery.FAMILY) {
-        throw new IllegalArgumentException("family " + family + " is not within 1..252");
+      if (family <= KernelCommand.FAMILY || family >= IfCached.FAMILY) {
+        throw new IllegalArgumentException("family " + family + " is not within 1..251");
       }
       if (byFamily[family] != null) {
         throw new IllegalArgumentException("two machines of family " + family);

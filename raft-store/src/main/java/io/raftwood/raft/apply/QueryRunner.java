@@ -10,6 +10,7 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.StampQuery;
+import io.raftwood.raft.entry.IfCached;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.Machine;
@@ -17,6 +18,7 @@ import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
@@ -64,9 +66,19 @@ public final class QueryRunner {
 
   /** The queries of a bundle are read one after another, each at a position of its own. */
   Bytes query(QueryReads reads, Query query) {
-    return query.family() == BundleCodec.FAMILY
-        ? bundle(reads, query)
-        : reads.read(context -> one(context, query));
+    return query.family() == BundleCodec.FAMILY ? bundle(reads, query) : single(reads, query);
+  }
+
+  private Bytes single(QueryReads reads, Query query) {
+    if (query.family() != IfCached.FAMILY) {
+      return reads.read(context -> one(context, query));
+    }
+    Query inner = IfCached.unwrap(query);
+    try {
+      return reads.read(context -> one(context, inner));
+    } catch (CacheMissException e) {
+      return IfCached.MISSED;
+    }
   }
 
   /** Evaluates queries in order up to the reply size limit; the sender sees how many were run. */
@@ -78,7 +90,7 @@ public final class QueryRunner {
         break;
       }
       long memory = MemoryMeter.mark();
-      Bytes reply = reads.read(context -> one(context, part));
+      Bytes reply = single(reads, part);
       MemoryMeter.reset(memory);
       MemoryMeter.useValue(reply.length());
       replies.add(reply);

@@ -22,6 +22,7 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
@@ -165,6 +166,11 @@ public final class ReplicaState implements AutoCloseable {
   /** What bounds the memory of this group's work. */
   public WorkingMemory memory() {
     return memory;
+  }
+
+  /** Where its queries wait for the disk. A group that is never kept waiting reads for itself. */
+  public DiskReads disk() {
+    return memory == WorkingMemory.UNBOUNDED ? DiskReads.INLINE : view.tablet.disk();
   }
 
   /** The present tablet, for figures and checkpoints. */

@@ -8,6 +8,7 @@ import io.raftwood.raft.Durations;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -40,7 +41,7 @@ final class GroupReads {
   private final LeaderLease lease;
   private final ReadTime time;
   private final ReadIndexQueue readIndexes;
-  private final QueryMemory memory;
+  private final ColdQueries queries;
   private final Durations readIndexTimes = new Durations();
   private final AtomicBoolean renewing = new AtomicBoolean();
 
@@ -62,7 +63,7 @@ final class GroupReads {
     this.node = node;
     this.lease = lease;
     this.time = time;
-    memory = new QueryMemory(state.memory());
+    queries = new ColdQueries(state.disk(), new QueryMemory(state.memory()));
     readIndexes = queue.apply(this::startReadIndex);
     node.tells(this::clockForFollowers);
   }
@@ -85,7 +86,7 @@ final class GroupReads {
   <T> Optional<T> byLease(Function<QueryContext, T> reader) {
     try {
       return usesLease(role.leaderTerm())
-          ? memory.tryRun(() -> state.query(reader, time)).flatMap(result -> result)
+          ? queries.tryRun(() -> state.query(reader, time)).flatMap(result -> result)
           : Optional.empty();
     } catch (TabletClosedException | StorageException e) {
       return Optional.empty();
@@ -102,6 +103,18 @@ final class GroupReads {
                     : reply(
                         query, ReadConsistency.LINEARIZABLE, () -> toldMillis, deadline, executor),
             executor);
+  }
+
+  /** See {@link ChangeSource#queryMoment}. */
+  CompletableFuture<ChangeSource.Moment> moment(Query query) {
+    return queries.unmetered(
+        () -> {
+          try {
+            return state.queryMoment(query);
+          } catch (TabletClosedException e) {
+            throw new GroupUnavailableException(spec.group() + ": stopped");
+          }
+        });
   }
 
   /** Completes once a read index that is asked for now is applied here. */
@@ -126,8 +139,8 @@ final class GroupReads {
   }
 
   /**
-   * A query that waits for memory needs no new lease or read index: it reads a later state, which
-   * has only entries that were committed meanwhile.
+   * A query that waits for memory or the disk needs no new lease or read index: it reads a later
+   * state, which has only entries that were committed meanwhile.
    */
   private CompletableFuture<QueryResult> reply(
       Query query,
@@ -135,7 +148,7 @@ final class GroupReads {
       LongSupplier leaderMillis,
       Deadline deadline,
       Executor executor) {
-    return memory.run(() -> read(query, consistency, leaderMillis), deadline, executor);
+    return queries.run(() -> read(query, consistency, leaderMillis), deadline, executor);
   }
 
   private CompletableFuture<QueryResult> read(
@@ -236,6 +249,7 @@ final class GroupReads {
   /** Fails reads whose deadline has passed. Called now and then. */
   void tick() {
     readIndexes.tick();
+    queries.tick();
     time.tick();
   }
 

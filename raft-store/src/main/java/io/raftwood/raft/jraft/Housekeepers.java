@@ -4,13 +4,17 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.storage.CacheMissException;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.StorageView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -24,12 +28,21 @@ final class Housekeepers {
 
   private final List<Housekeeper> keepers;
   private final ContainedExceptions contained;
+  private final DiskReads disk;
   private final LongSupplier nanos;
   private final Map<Housekeeper, Long> undoneNanos = new ConcurrentHashMap<>();
   private volatile boolean proposing;
 
+  /** The last round that needed the disk, and so ran on another thread. */
+  private CompletableFuture<Void> cold = CompletableFuture.completedFuture(null);
+
   /** Earlier ones of {@code keepers} go first. */
-  Housekeepers(List<Housekeeper> keepers, ContainedExceptions contained, LongSupplier nanos) {
+  Housekeepers(
+      List<Housekeeper> keepers,
+      ContainedExceptions contained,
+      DiskReads disk,
+      LongSupplier nanos) {
+    this.disk = disk;
     this.keepers = keepers;
     this.contained = contained;
     this.nanos = nanos;
@@ -38,12 +51,48 @@ final class Housekeepers {
   /** Gives {@code log} the first command that is due, unless the last one is still in flight. */
   void propose(
       StorageView view, long clockMillis, Function<Command, CompletableFuture<Committed>> log) {
-    if (proposing) {
+    if (!cold.isDone() || proposing) {
       return;
     }
+    if (cold.isCompletedExceptionally()) {
+      throwColdFailure();
+    }
+    try {
+      round(view, clockMillis, log, disk);
+    } catch (CacheMissException e) {
+      inBackground(() -> round(view, clockMillis, log, DiskReads.INLINE));
+    }
+  }
+
+  private void inBackground(Runnable round) {
+    try {
+      cold = CompletableFuture.runAsync(round, task -> disk.execute(DiskReads.Lane.AHEAD, task));
+    } catch (RejectedExecutionException e) {
+      // The next round tries again.
+    }
+  }
+
+  /** As if the round had run on this thread. */
+  private void throwColdFailure() {
+    try {
+      cold.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } finally {
+      cold = CompletableFuture.completedFuture(null);
+    }
+  }
+
+  private void round(
+      StorageView view,
+      long clockMillis,
+      Function<Command, CompletableFuture<Committed>> log,
+      DiskReads reads) {
     for (Housekeeper keeper : keepers) {
       Optional<Command> command =
-          backsOff(keeper) ? Optional.empty() : next(keeper, view, clockMillis);
+          backsOff(keeper)
+              ? Optional.empty()
+              : reads.withoutWaiting(() -> next(keeper, view, clockMillis));
       if (command.isPresent()) {
         proposing = true;
         log.apply(command.get())
@@ -68,7 +117,7 @@ final class Housekeepers {
     try {
       return keeper.next(view, clockMillis);
     } catch (RuntimeException e) {
-      if (Containment.isFault(e)) {
+      if (e instanceof CacheMissException || Containment.isFault(e)) {
         throw e;
       }
       // Contained: a housekeeper reads replicated rows, so it would crash each leader in turn.

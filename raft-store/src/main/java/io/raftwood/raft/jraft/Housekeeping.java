@@ -76,6 +76,7 @@ final class Housekeeping {
         new Housekeepers(
             spec.housekeepers().stream().filter(keeper -> !keeper.isBulk()).toList(),
             contained,
+            state.disk(),
             System::nanoTime);
     long now = System.nanoTime();
     flushNanos = now;

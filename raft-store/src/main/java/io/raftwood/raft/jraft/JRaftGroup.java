@@ -256,7 +256,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   /**
    * Runs {@code reader} on the calling thread, for many short reads at once. Empty unless the lease
-   * holds and no record read has just expired; {@link #query} then handles the cause.
+   * holds, it need not wait, and no record read has just expired; {@link #query} then handles the
+   * cause.
    */
   public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
     return reads.byLease(reader);
@@ -420,12 +421,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   @Override
-  public Moment queryMoment(Query query) {
-    try {
-      return state.queryMoment(query);
-    } catch (TabletClosedException e) {
-      throw new GroupUnavailableException(spec.group() + ": stopped");
-    }
+  public CompletableFuture<Moment> queryMoment(Query query) {
+    return reads.moment(query);
   }
 
   public TabletStats figures() {

@@ -59,6 +59,7 @@ final class SplitHousekeeping {
         new Housekeepers(
             spec.housekeepers().stream().filter(Housekeeper::isBulk).toList(),
             contained,
+            state.disk(),
             System::nanoTime);
     Ownership own = state.ownership();
     trimmedHere = spec.directory().isTrimming();

@@ -8,8 +8,9 @@ import java.util.Optional;
  * A source of maintenance commands, such as the removal of expired records.
  *
  * <p>Called on the group's leader about every 100 ms from a scheduler thread; only reads, and costs
- * about one seek. Its command is proposed like any other command, so it may be applied later,
- * twice, or never (when leadership changes): it must be right in each case.
+ * about one seek. A call that misses the caches may be abandoned and repeated on another thread.
+ * Its command is proposed like any other command, so it may be applied later, twice, or never (when
+ * leadership changes): it must be right in each case.
  */
 @FunctionalInterface
 public interface Housekeeper {

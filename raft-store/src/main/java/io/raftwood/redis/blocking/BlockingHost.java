@@ -136,19 +136,30 @@ public record BlockingHost(
         .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(new RedisReply.Number(1)));
   }
 
-  /** Queries the local {@code replica}; empty if it is stopping. */
-  static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
+  /**
+   * Queries the local {@code replica}; empty if it is stopping. A query that has to wait completes
+   * on {@code executor}.
+   */
+  static CompletableFuture<Optional<RedisReply>> read(
+      RaftGroup replica, Invocation query, Executor executor) {
     // A brief query needs no snapshot, for which the tablet would flush its buffered rows.
-    return readBriefly(replica, query, executor).or(() -> ask(replica, query, executor));
+    return readBriefly(replica, query, executor)
+        .thenCompose(
+            reply ->
+                reply.isPresent()
+                    ? CompletableFuture.completedFuture(reply)
+                    : ask(replica, query, executor));
   }
 
   /** Like {@link #read}, but also empty if the query is too long for an I/O thread. */
-  static Optional<RedisReply> readBriefly(RaftGroup replica, Invocation query, Executor executor) {
+  static CompletableFuture<Optional<RedisReply>> readBriefly(
+      RaftGroup replica, Invocation query, Executor executor) {
     return ask(replica, query.inMode(Invocation.Mode.BRIEF), executor)
-        .filter(reply -> !reply.equals(RedisErrors.LONG));
+        .thenApply(found -> found.filter(reply -> !reply.equals(RedisErrors.LONG)));
   }
 
-  private static Optional<RedisReply> ask(RaftGroup replica, Invocation query, Executor executor) {
+  private static CompletableFuture<Optional<RedisReply>> ask(
+      RaftGroup replica, Invocation query, Executor executor) {
     return replica
         .query(
             new Query(RedisCommand.FAMILY, InvocationCodec.encode(query))
@@ -157,7 +168,6 @@ public record BlockingHost(
             Deadline.after(MESSAGE_TIMEOUT),
             executor)
         .thenApply(done -> Optional.of(RedisReplyCodec.decode(done.result())))
-        .exceptionally(failure -> Optional.empty())
-        .getNow(Optional.empty());
+        .exceptionally(failure -> Optional.empty());
   }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +46,16 @@ final class LeaderWaits implements BlockingHost.Listener {
   /** Of the running {@link #wakeAll}; negative once it has skipped a queue. */
   private int borrowedReadsLeft;
 
-  private record Group(String name, WaitQueues queues, Map<ReceiptOwner, Session> sessions) {}
+  /**
+   * A group that this node leads.
+   *
+   * @param counting the counts that wait for the disk, and whether their queue has changed since
+   */
+  private record Group(
+      String name,
+      WaitQueues queues,
+      Map<ReceiptOwner, Session> sessions,
+      Map<Awaited, Boolean> counting) {}
 
   /** One node's waits in one group. */
   private static final class Session {
@@ -83,7 +93,8 @@ final class LeaderWaits implements BlockingHost.Listener {
     }
     Group group =
         groups.computeIfAbsent(
-            update.group(), name -> new Group(name, new WaitQueues(), new ConcurrentHashMap<>()));
+            update.group(),
+            name -> new Group(name, new WaitQueues(), new ConcurrentHashMap<>(), new HashMap<>()));
     if (!isNext(group.sessions().get(update.owner()), update)) {
       return WaitMessage.Verdict.BEGIN_AGAIN;
     }
@@ -183,9 +194,12 @@ final class LeaderWaits implements BlockingHost.Listener {
   }
 
   private void wake(Group group) {
+    announce(group, group.queues().wake(awaited -> available(group, awaited), nanos.getAsLong()));
+  }
+
+  private void announce(Group group, List<WaitQueues.Wait> woken) {
     Map<ReceiptOwner, List<Long>> byNode = new LinkedHashMap<>();
-    for (WaitQueues.Wait wait :
-        group.queues().wake(awaited -> available(group, awaited), nanos.getAsLong())) {
+    for (WaitQueues.Wait wait : woken) {
       byNode.computeIfAbsent(wait.owner, owner -> new ArrayList<>()).add(wait.id);
     }
     byNode.forEach((owner, ids) -> send(group, owner, ids));
@@ -193,21 +207,51 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   /** A borrowed thread skips a queue that would hold it up, and leaves its key touched. */
   private long available(Group group, Awaited awaited) {
-    Optional<RaftGroup> replica = host.replicas().find(group.name());
-    Invocation query = InternalCommand.COUNT.with(awaited, 0);
-    if (!tasks.isOnBorrowedThread()) {
-      return count(replica.flatMap(found -> BlockingHost.read(found, query, tasks)));
+    if (group.counting().replace(awaited, true) != null) {
+      return 0;
     }
-    Optional<RedisReply> reply =
-        borrowedReadsLeft-- > 0
-            ? replica.flatMap(found -> BlockingHost.readBriefly(found, query, tasks))
-            : Optional.empty();
-    if (reply.isPresent()) {
-      return count(reply);
+    CompletableFuture<Optional<RedisReply>> reply = query(group, awaited);
+    if (!reply.isDone()) {
+      group.counting().put(awaited, false);
+      var unused =
+          reply.thenAcceptAsync(late -> counted(group, awaited, count(late)), tasks::executeLong);
+      return 0;
+    }
+    if (reply.join().isPresent() || !tasks.isOnBorrowedThread()) {
+      return count(reply.join());
     }
     borrowedReadsLeft = -1;
     group.queues().touch(awaited.database(), awaited.key());
     return 0;
+  }
+
+  private CompletableFuture<Optional<RedisReply>> query(Group group, Awaited awaited) {
+    Optional<RaftGroup> replica = host.replicas().find(group.name());
+    Invocation query = InternalCommand.COUNT.with(awaited, 0);
+    boolean borrowed = tasks.isOnBorrowedThread();
+    if (replica.isEmpty() || borrowed && borrowedReadsLeft-- <= 0) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return borrowed
+        ? BlockingHost.readBriefly(replica.get(), query, tasks)
+        : BlockingHost.read(replica.get(), query, tasks::executeLong);
+  }
+
+  /** Uses a late count, since a new query could miss again. If it may be outdated, one follows. */
+  private void counted(Group group, Awaited awaited, long count) {
+    boolean outdated = group.counting().remove(awaited);
+    announce(
+        group,
+        group
+            .queues()
+            .wakeOnly(
+                awaited,
+                any -> any.equals(awaited) ? count : available(group, any),
+                nanos.getAsLong()));
+    if (outdated) {
+      group.queues().stir(awaited);
+      scheduleWake();
+    }
   }
 
   /** Assumes 1 if the query has failed: a spurious wake-up is better than a missed one. */

@@ -30,25 +30,32 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
 
   void sweep() {
     for (KvGroups.Group group : host.groups().groups()) {
-      Map<ReceiptOwner, Long> owners = owners(group);
-      owners.forEach(
-          (owner, receipts) -> {
-            boolean restarted =
-                owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
-            if (isRemoved(owner)) {
-              reclaim(group, owner, true);
-            } else if (receipts > 0 || restarted) {
-              ask(group, owner, receipts);
-            }
-          });
+      Invocation query = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
+      var unused =
+          host.led(group.name())
+              .map(replica -> BlockingHost.read(replica, query, thread))
+              .map(
+                  read ->
+                      read.thenAccept(
+                          reply -> Blocking.logged(() -> sweep(group, owners(reply))).run()));
     }
   }
 
-  private Map<ReceiptOwner, Long> owners(KvGroups.Group group) {
+  private void sweep(KvGroups.Group group, Map<ReceiptOwner, Long> owners) {
+    owners.forEach(
+        (owner, receipts) -> {
+          boolean restarted =
+              owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
+          if (isRemoved(owner)) {
+            reclaim(group, owner, true);
+          } else if (receipts > 0 || restarted) {
+            ask(group, owner, receipts);
+          }
+        });
+  }
+
+  private static Map<ReceiptOwner, Long> owners(Optional<RedisReply> reply) {
     Map<ReceiptOwner, Long> owners = new LinkedHashMap<>();
-    Invocation query = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
-    Optional<RedisReply> reply =
-        host.led(group.name()).flatMap(replica -> BlockingHost.read(replica, query, thread));
     if (reply.isPresent() && reply.get() instanceof RedisReply.Array array) {
       for (Iterator<RedisReply> each = array.replies().iterator(); each.hasNext(); ) {
         owners.put(

@@ -173,8 +173,13 @@ final class WaitQueues {
     touched.addAll(queues.keySet());
   }
 
+  /** Has the next {@link #wake} look at the queue of {@code awaited}. */
+  void stir(Awaited awaited) {
+    stirred.add(queueOf(awaited));
+  }
+
   private void stirQueues(Wait wait) {
-    wait.awaited.forEach(awaited -> stirred.add(queueOf(awaited)));
+    wait.awaited.forEach(this::stir);
   }
 
   /**
@@ -188,6 +193,18 @@ final class WaitQueues {
       touched.remove(name);
       stirred.addAll(queues.getOrDefault(name, Map.of()).keySet());
     }
+    List<Wait> woken = wakeIn(stirred, available, nowNanos);
+    // Clearing would take as long as the largest table that it has ever had.
+    stirred = new LinkedHashSet<>();
+    return woken;
+  }
+
+  /** The waits to wake in the queue of {@code awaited}; its changes are left to {@link #wake}. */
+  List<Wait> wakeOnly(Awaited awaited, ToLongFunction<Awaited> available, long nowNanos) {
+    return wakeIn(Set.of(queueOf(awaited)), available, nowNanos);
+  }
+
+  private List<Wait> wakeIn(Set<Awaited> chosen, ToLongFunction<Awaited> available, long nowNanos) {
     List<Wait> woken = new ArrayList<>();
     Consumer<Wait> wake =
         wait -> {
@@ -195,7 +212,7 @@ final class WaitQueues {
           turns.put(wait, nowNanos);
           woken.add(wait);
         };
-    for (Awaited which : stirred) {
+    for (Awaited which : chosen) {
       Set<Place> queue = queues.getOrDefault(Name.of(which), Map.of()).get(which);
       if (queue != null && isEntry(which)) {
         wakeReaders(queue, available, wake);
@@ -203,8 +220,6 @@ final class WaitQueues {
         wakeTakers(queue, available.applyAsLong(which), wake);
       }
     }
-    // Clearing would take as long as the largest table that it has ever had.
-    stirred = new LinkedHashSet<>();
     return woken;
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.GapCursor;
 import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
@@ -22,12 +23,13 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
 
   /** A cursor over what RocksDB has now. */
   StorageCursor ofPresent(KeyRange range, boolean backward) {
-    return new GapCursor(new Source(range, gaps.stamp(), null), range, backward);
+    return DiskReads.scoped(new GapCursor(new Source(range, gaps.stamp(), null), range, backward));
   }
 
   /** A cursor over {@code moment}, which was taken after the gaps had {@code stamp}. */
   StorageCursor of(Moment moment, Gaps.Stamp stamp, KeyRange range, boolean backward) {
-    return new GapCursor(new Source(range, stamp, moment.share()), range, backward);
+    return DiskReads.scoped(
+        new GapCursor(new Source(range, stamp, moment.share()), range, backward));
   }
 
   /** How many tombstones this thread's iterators have passed since it last asked. */

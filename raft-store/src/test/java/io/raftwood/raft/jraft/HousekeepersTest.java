@@ -7,6 +7,8 @@ import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.storage.CacheMissException;
+import io.raftwood.storage.DiskReads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ class HousekeepersTest {
   @TempDir Path directory;
 
   private final List<Command> proposed = new ArrayList<>();
+  private final DiskReads disk = new DiskReads(1);
   private long nanos;
 
   @Test
@@ -57,10 +60,31 @@ class HousekeepersTest {
     assertThat(proposed).containsExactly(SECOND);
   }
 
+  @Test
+  void oneThatMissesTheCachesRunsAgainWhereItMayWait() {
+    Housekeeper cold =
+        (view, clockMillis) -> {
+          if (DiskReads.isCacheOnly()) {
+            throw new CacheMissException();
+          }
+          return Optional.of(FIRST);
+        };
+    CompletableFuture<Boolean> pooled = new CompletableFuture<>();
+    keepers(cold, asksFor(SECOND))
+        .propose(
+            new SortedMapView(),
+            0,
+            command -> {
+              pooled.complete(command.equals(FIRST) && DiskReads.isPoolThread());
+              return reply(Bytes.EMPTY);
+            });
+    assertThat(pooled.join()).isTrue();
+  }
+
   private Housekeepers keepers(Housekeeper... keepers) {
     ContainedExceptions contained =
         new ContainedExceptions("data-0", new ReplicaDirectory(directory));
-    return new Housekeepers(List.of(keepers), contained, () -> nanos);
+    return new Housekeepers(List.of(keepers), contained, disk, () -> nanos);
   }
 
   private static Housekeeper asksFor(Command command) {

@@ -10,6 +10,7 @@ import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,27 @@ class LeaderWaitsTest {
     cluster.call("xadd q0 * f " + "x".repeat(3 << 19));
     cluster.call("xadd q0 * f " + "x".repeat(3 << 20));
     awaitOnBorrowedThread(1, Awaited.Kind.GROUP_ENTRY);
+    assertWokenByOwnThread();
+  }
+
+  @Test
+  void aCountThatWaitsForTheDiskIsMadeOnceAndWakesAfterwards() {
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    cluster.holdQueries(disk);
+    cluster.call("rpush q0 a");
+    awaitOnBorrowedThread(1, Awaited.Kind.ELEMENT);
+    disk.complete(null);
+    assertWokenByOwnThread();
+    assertThat(cluster.sent(InternalCommand.COUNT)).isOne();
+  }
+
+  @Test
+  void aPushWhileTheCountWaitsIsNotMissed() {
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    cluster.holdQueries(disk);
+    awaitOnBorrowedThread(1, Awaited.Kind.ELEMENT);
+    cluster.call("rpush q0 a");
+    disk.complete(null);
     assertWokenByOwnThread();
   }
 

@@ -1,0 +1,148 @@
+package io.raftwood.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Seeds;
+import io.raftwood.storage.CacheMissException;
+import io.raftwood.storage.DiskReads;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageSnapshot;
+import io.raftwood.storage.StorageView;
+import io.raftwood.storage.Tablet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads of a tablet that is far larger than its block cache. */
+class CacheMissTest {
+  private static final int MIB = 1 << 20;
+  private static final int KEYS = 3000;
+
+  private final Random random = new Random(Seeds.chosen());
+  private final DiskReads disk = new DiskReads(1);
+  private RocksDbTabletStore store;
+  private Tablet tablet;
+
+  /** Several versions of most rows, tombstones and blobs, in several files; nothing is cached. */
+  @BeforeEach
+  void fill(@TempDir Path directory) {
+    var settings = new RocksDbSettings(MIB, 64 * MIB, 16 * MIB, 2, true);
+    store = new RocksDbTabletStore(directory, settings, disk);
+    tablet = store.open("g");
+    tablet.allowBlobFiles();
+    for (int rows : List.of(KEYS, KEYS / 4, KEYS / 4)) {
+      StorageBatch batch = tablet.newBatch();
+      for (int i = 0; i < rows; i++) {
+        byte[] value = new byte[random.nextInt(4) == 0 ? 30_000 : random.nextInt(1000)];
+        random.nextBytes(value);
+        batch.put(key(random.nextInt(KEYS)), Bytes.wrap(value));
+        batch.delete(key(random.nextInt(4 * KEYS)));
+      }
+      batch.put(key(0), key(0));
+      tablet.commit(batch);
+      tablet.flush();
+    }
+    tablet.close();
+    tablet = store.open("g");
+  }
+
+  @AfterEach
+  void close() {
+    tablet.close();
+    store.close();
+  }
+
+  @Test
+  void aReadOfTheCachesIsRightOrMisses() {
+    int trials = 4000;
+    int misses = 0;
+    for (int i = 0; i < trials; i++) {
+      Function<StorageView, ?> read = anyRead(key((i / 2 + random.nextInt(100)) % KEYS));
+      try (StorageSnapshot moment = tablet.snapshot()) {
+        StorageView view = random.nextBoolean() ? moment : tablet;
+        long before = DiskReads.ofThread();
+        Optional<Object> cached = Optional.empty();
+        try {
+          cached = Optional.of(DiskReads.limited(0, () -> read.apply(view)));
+        } catch (CacheMissException e) {
+          misses++;
+        }
+        assertThat(DiskReads.ofThread()).isEqualTo(before);
+        Object right = read.apply(moment);
+        assertThat(cached.orElse(right)).isEqualTo(right).isEqualTo(read.apply(tablet));
+      }
+    }
+    assertThat(misses).isBetween(trials / 50, trials - trials / 50);
+  }
+
+  @Test
+  void aMissClosesTheCursorsOfItsWork() {
+    List<StorageCursor> opened = new ArrayList<>();
+    assertThatThrownBy(
+            () ->
+                DiskReads.limited(
+                    0,
+                    () -> opened.add(tablet.scan(KeyRange.ALL)) && tablet.get(key(0)).isPresent()))
+        .isInstanceOf(CacheMissException.class);
+    assertThat(opened.get(0).next()).isFalse();
+  }
+
+  @Test
+  void aCommitNeitherWaitsForAReadOfTheDiskNorRestartsIt() {
+    AtomicInteger lookups = new AtomicInteger();
+    disk.listen(
+        (reads, nanos) -> {
+          lookups.incrementAndGet();
+          CompletableFuture.runAsync(this::overwrite).join();
+        });
+    assertThat(tablet.get(key(0))).contains(key(0));
+    assertThat(tablet.get(key(0))).contains(key(1));
+    assertThat(lookups).hasValue(1);
+  }
+
+  private void overwrite() {
+    StorageBatch batch = tablet.newBatch();
+    batch.put(key(0), key(1));
+    tablet.commit(batch);
+    tablet.snapshot().close();
+  }
+
+  private Function<StorageView, ?> anyRead(Bytes key) {
+    KeyRange above = new KeyRange(key, Optional.empty());
+    KeyRange below = KeyRange.of(key(0), key);
+    return switch (random.nextInt(6)) {
+      case 0 -> view -> few(view.scan(above));
+      case 1 -> view -> few(view.scanBackward(below));
+      case 2 -> view -> few(view.first(above, false, 5));
+      case 3 -> view -> view.neighbours(KeyRange.ALL, key);
+      default -> view -> view.get(key);
+    };
+  }
+
+  private static List<Bytes> few(StorageCursor cursor) {
+    try (cursor) {
+      List<Bytes> rows = new ArrayList<>();
+      while (rows.size() < 5 && cursor.next()) {
+        rows.add(cursor.key().concat(cursor.value()));
+      }
+      return rows;
+    }
+  }
+
+  private static Bytes key(int number) {
+    return Bytes.utf8("k" + (100_000 + number));
+  }
+}
