@@ -21,13 +21,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clients of a cluster whose leader has its reads of the disk held back. */
+/** Clients of a cluster whose reads of the disk are held back. */
 @Tag("cluster")
 @Tag("long")
 class ColdReadsTest {
@@ -46,7 +45,6 @@ class ColdReadsTest {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final AtomicInteger held = new AtomicInteger();
   private final Set<String> readers = ConcurrentHashMap.newKeySet();
-  private int leader;
   private Runnable stopListening;
 
   @BeforeAll
@@ -78,22 +76,18 @@ class ColdReadsTest {
     cluster.close();
   }
 
-  @BeforeEach
-  void holdReads() {
-    leader = cluster.awaitLeader("data-0");
-    cluster.disk(leader).assumeSlow();
+  private void holdReads(DiskReads disk) {
+    disk.assumeSlow();
     stopListening =
-        cluster
-            .disk(leader)
-            .listen(
-                (reads, nanos) -> {
-                  String thread = Thread.currentThread().getName();
-                  readers.add(thread);
-                  if (thread.equals("disk-read")) {
-                    held.incrementAndGet();
-                    released.join();
-                  }
-                });
+        disk.listen(
+            (reads, nanos) -> {
+              String thread = Thread.currentThread().getName();
+              readers.add(thread);
+              if (thread.equals("disk-read")) {
+                held.incrementAndGet();
+                released.join();
+              }
+            });
   }
 
   @AfterEach
@@ -106,7 +100,11 @@ class ColdReadsTest {
   @ParameterizedTest
   @CsvSource({"GET,0", "GET,1", "get,0", "get,1", "seek,0", "seek,1", "XREAD,0", "XREAD,1"})
   void coldReadsWaitTogetherAndHoldUpNobodyElse(String read, int follower) throws Exception {
+    int leader = cluster.awaitLeader("data-0");
     int node = (leader + follower) % cluster.size();
+    // A tree is read at the client's node, after a read index.
+    DiskReads disk = cluster.disk(read.equals("seek") ? node : leader);
+    holdReads(disk);
     List<Future<?>> replies = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       String key = name(follower * CLIENTS + i);
@@ -115,8 +113,7 @@ class ColdReadsTest {
     Await.until(
         "the pool is full, and further reads wait",
         LIMIT,
-        () ->
-            held.get() == THREADS && cluster.disk(leader).usage(DiskReads.Lane.SHORT).queued() > 0,
+        () -> held.get() == THREADS && disk.usage(DiskReads.Lane.SHORT).queued() > 0,
         () -> held + " reads are held, of " + readers);
 
     assertThat(redis(node, "PING")).contains("PONG");
