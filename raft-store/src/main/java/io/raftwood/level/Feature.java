@@ -115,6 +115,10 @@ public enum Feature {
 
   /** A forwarded query can ask to be declined if it misses the caches. */
   CACHED_QUERIES(8),
+  /** Scripts that were loaded, or have run again, outlast those that ran once. */
+  KEPT_SCRIPTS(8),
+  /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
+  MERGED_WRITES(8),
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

@@ -127,7 +127,9 @@ public final class ScriptingCommands {
   private static RedisReply evaluate(
       CommandContext context, Arguments arguments, boolean writes, boolean bySha) {
     Script script =
-        bySha ? stored(context, arguments.any()) : compile(context, arguments.any(), writes);
+        bySha
+            ? stored(context, arguments.any(), writes)
+            : compile(context, arguments.any(), writes);
     if (!writes && script.access() == Script.Access.WRITES) {
       return RedisReply.Error.of("Can not execute a script with write flag using *_ro command.");
     }
@@ -180,12 +182,15 @@ public final class ScriptingCommands {
         : RedisErrors.SCRIPT_MEMORY;
   }
 
-  private static Script stored(CommandContext context, Bytes name) {
+  private static Script stored(CommandContext context, Bytes name, boolean keep) {
     Optional<Bytes> sha = sha(name);
     // SCRIPT FLUSH, an eviction or a rollback may have removed a script that has run before.
     StoredScripts.Row row =
         sha.flatMap(known -> find(context, known))
             .orElseThrow(() -> new RefusedException(RedisErrors.NO_SCRIPT));
+    if (keep) {
+      countUse(context, sha.get());
+    }
     return compile(context, sha.get(), row.textLength(), row::text);
   }
 
@@ -194,8 +199,14 @@ public final class ScriptingCommands {
     Script script = compile(context, Script.sha1(text), text.length(), () -> text);
     if (keep && find(context, script.sha()).isEmpty()) {
       new StoredScripts(context.stored(0).context()).add(script.sha(), text);
+    } else if (keep) {
+      countUse(context, script.sha());
     }
     return script;
+  }
+
+  private static void countUse(CommandContext context, Bytes sha) {
+    StoredScripts.countUse(context.stored(0).context(), sha);
   }
 
   /**
@@ -230,7 +241,9 @@ public final class ScriptingCommands {
   }
 
   private static RedisReply load(CommandContext context, Arguments arguments) {
-    return new RedisReply.Bulk(Bytes.utf8(compile(context, arguments.any(), true).sha().toHex()));
+    Bytes sha = compile(context, arguments.any(), true).sha();
+    countUse(context, sha);
+    return new RedisReply.Bulk(Bytes.utf8(sha.toHex()));
   }
 
   private static RedisReply exists(CommandContext context, Arguments arguments) {
