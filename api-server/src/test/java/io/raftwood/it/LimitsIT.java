@@ -33,6 +33,7 @@ class LimitsIT {
   private static final String QUICK = "http value|redis bytes of MGET|multi replies about the node";
   private static final String GROUP = "data-0";
   private static final int CONNECTIONS = TestSettings.number("limits-connections", 16);
+  private static final int SLOW_SCRIPTS = 12;
   private static final long WRITE_EVERY_MILLIS = 100;
 
   private final String chosen = TestSettings.text("limits", QUICK);
@@ -55,10 +56,47 @@ class LimitsIT {
   Stream<DynamicTest> noLimitEndangersTheNodes() throws IOException {
     launched = LaunchedCluster.start(spec(), directory);
     cluster = launched.nodes();
-    return Stream.of(StatedHttpLimits.all(), StatedRedisLimits.all(), StatedQueueLimits.all())
-        .flatMap(List::stream)
-        .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
-        .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
+    int leader = cluster.awaitLeader(GROUP);
+    Stream<DynamicTest> turns =
+        Stream.of(
+            DynamicTest.dynamicTest("turns at the leader", () -> takeTurns(leader)),
+            DynamicTest.dynamicTest("turns at a follower", () -> takeTurns((leader + 1) % nodes)));
+    Stream<DynamicTest> limits =
+        Stream.of(StatedHttpLimits.all(), StatedRedisLimits.all(), StatedQueueLimits.all())
+            .flatMap(List::stream)
+            .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
+            .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
+    return Stream.concat(turns, limits);
+  }
+
+  /**
+   * Of a first burst of slow scripts, few run between two small writes of one client. Each script
+   * counts itself, and fails if too many have since the last small write.
+   */
+  private void takeTurns(int node) {
+    String script =
+        """
+        for i = 1, 6000000 do end
+        if redis.call('incr', 'in a row') > %d then return redis.error_reply('no turn at node %d') end
+        """
+            .formatted(SLOW_SCRIPTS / 2, node);
+    Probe slow = Probe.redis("EVAL", script, "0");
+    Probe small = Probe.redis("SET", "in a row", "0");
+    assertThat(launched.ask(small, node)).isEqualTo(Probe.OK);
+    List<CompletableFuture<String>> asked =
+        Stream.generate(
+                () ->
+                    CompletableFuture.supplyAsync(
+                        () -> launched.ask(slow, node), launched.threads()))
+            .limit(SLOW_SCRIPTS)
+            .toList();
+    while (!asked.stream().allMatch(CompletableFuture::isDone)) {
+      assertThat(launched.ask(small, node)).isEqualTo(Probe.OK);
+    }
+    assertThat(asked.stream().map(CompletableFuture::join))
+        .contains(Probe.OK)
+        .allMatch(
+            outcome -> outcome.equals(Probe.OK) || LaunchedCluster.BUSY.matcher(outcome).find());
   }
 
   /** The whole run has the settings and the compiler of production, unless the machine is busy. */

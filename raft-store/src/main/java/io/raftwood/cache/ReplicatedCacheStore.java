@@ -1,6 +1,7 @@
 package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.CrowdedWrites;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -19,8 +20,12 @@ public final class ReplicatedCacheStore implements CacheStore {
   @Override
   public CompletableFuture<Replicated<CacheResult>> execute(
       CacheCommand command, RequestOptions options) {
-    return client
-        .write(command.slot(), CacheCommand.FAMILY, CacheCommandCodec.encode(command), options)
+    int slot = command.slot();
+    Bytes payload = CacheCommandCodec.encode(command);
+    return CrowdedWrites.resend(
+            options,
+            CacheResultCodec.CROWDED,
+            () -> client.write(slot, CacheCommand.FAMILY, payload, options))
         .thenApply(ReplicatedCacheStore::decode);
   }
 

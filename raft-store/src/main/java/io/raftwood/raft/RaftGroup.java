@@ -81,5 +81,10 @@ public interface RaftGroup {
     return false;
   }
 
+  /** Whether this leader expects {@code command} to take so long that it gets an entry alone. */
+  default boolean fillsTurn(Command command) {
+    return false;
+  }
+
   ReplicaStatus status();
 }

@@ -21,6 +21,7 @@ sealed interface ForwardRequest {
 
   int WRITE = 1;
   int READ = 2;
+  int MERGED_WRITES = 3;
 
   String group();
 
@@ -30,8 +31,25 @@ sealed interface ForwardRequest {
 
   Bytes encode();
 
-  /** A forwarded command. */
-  record Write(String group, long timeLeftMillis, Command command) implements ForwardRequest {
+  static boolean writes(int operation) {
+    return operation == WRITE || operation == MERGED_WRITES;
+  }
+
+  /**
+   * A forwarded command.
+   *
+   * @param merged whether it is a bundle of unrelated commands, which can also be sent singly
+   */
+  record Write(String group, long timeLeftMillis, Command command, boolean merged)
+      implements ForwardRequest {
+    /** The reply to a merged bundle that was not proposed. No bundle has an empty result. */
+    static final ForwardReply.Result DECLINED =
+        new ForwardReply.Result(Bytes.EMPTY, 0, ReadConsistency.LINEARIZABLE);
+
+    Write(String group, long timeLeftMillis, Command command) {
+      this(group, timeLeftMillis, command, false);
+    }
+
     @Override
     public int slotEpoch() {
       return command.slotEpoch();
@@ -41,7 +59,7 @@ sealed interface ForwardRequest {
     public Bytes encode() {
       Bytes key = command.idempotencyKey().orElse(Bytes.EMPTY);
       int bytes = 1 + ByteWriter.sizedLength(key) + command.payload().length();
-      return head(WRITE, this, bytes)
+      return head(merged ? MERGED_WRITES : WRITE, this, bytes)
           .u8(command.family())
           .sized(key)
           .raw(command.payload())
@@ -92,15 +110,16 @@ sealed interface ForwardRequest {
     int format = reader.u8();
     int operation = reader.u8();
     if ((format != FORMAT && format != FORMAT_WITH_EPOCH)
-        || (operation != WRITE && operation != READ)) {
+        || (!writes(operation) && operation != READ)) {
       throw new MalformedBytesException(
           "forward request of format " + format + ", operation " + operation);
     }
     String group = reader.text();
     long timeLeft = reader.u32() & 0xffffffffL;
     int epoch = format == FORMAT ? 0 : reader.count(Integer.MAX_VALUE);
-    return operation == WRITE
-        ? new Write(group, timeLeft, readCommand(reader).routedBy(epoch))
+    return writes(operation)
+        ? new Write(
+            group, timeLeft, readCommand(reader).routedBy(epoch), operation == MERGED_WRITES)
         : new Read(
             group, timeLeft, readConsistency(reader), new Query(reader.u8(), reader.rest(), epoch));
   }

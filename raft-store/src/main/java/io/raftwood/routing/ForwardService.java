@@ -62,7 +62,7 @@ public final class ForwardService implements PeerService {
   /** A command is only put into a queue. */
   @Override
   public boolean isQuick(Bytes head) {
-    return head.length() > 1 && head.at(1) == ForwardRequest.WRITE;
+    return head.length() > 1 && ForwardRequest.writes(head.at(1));
   }
 
   @Override
@@ -95,6 +95,10 @@ public final class ForwardService implements PeerService {
 
   private static CompletableFuture<Bytes> write(
       RaftGroup replica, ForwardRequest.Write write, Deadline deadline) {
+    if (write.merged() && replica.fillsTurn(write.command())) {
+      // Nothing could go between its commands, and the cheap ones would wait for all the others.
+      return CompletableFuture.completedFuture(ForwardReply.encode(ForwardRequest.Write.DECLINED));
+    }
     return replica
         .propose(write.command(), deadline)
         .thenApply(

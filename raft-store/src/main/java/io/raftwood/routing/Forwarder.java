@@ -2,6 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,7 +36,8 @@ import java.util.function.LongSupplier;
  * request is sent at once.
  *
  * <p>Never batched: commands with a client's idempotency key, which may be retried; slow queries;
- * large commands. Thread-safe; never blocks.
+ * large commands. Writes that the leader finds too expensive for one turn are sent again singly.
+ * Thread-safe; never blocks.
  */
 final class Forwarder {
   /** Per lane; matches the proposal queue's limit on entries in flight. */
@@ -95,7 +98,7 @@ final class Forwarder {
     if (!travelsWithOthers(request)) {
       return sendAlone(address, request, timeout);
     }
-    if (!(request instanceof ForwardRequest.Read read) || !rules.allowsIfCached()) {
+    if (!(request instanceof ForwardRequest.Read read) || !rules.allows(Feature.CACHED_QUERIES)) {
       return enqueue(address, request, timeout);
     }
     // A query that waits for the disk would hold up its lane, so it is declined and sent alone.
@@ -157,6 +160,7 @@ final class Forwarder {
     private final BatchDelay delay = BatchDelay.ofReturning(nanoTime, alarm);
     private int inFlight;
     private long lastSentNanos;
+    private boolean watchesSilence;
 
     Lane(Destination destination) {
       this.destination = destination;
@@ -191,6 +195,32 @@ final class Forwarder {
 
     private List<Asked> next() {
       long now = nanoTime.getAsLong();
+      List<Asked> next = take(now);
+      long untilSilent = lastSentNanos + SILENCE_NANOS - now;
+      if (!waiting.isEmpty() && inFlight > 0 && untilSilent > 0 && !watchesSilence) {
+        watchSilence(untilSilent);
+      }
+      return next;
+    }
+
+    /** The messages in flight may wait for many turns, and no further request may come. */
+    private void watchSilence(long nanos) {
+      watchesSilence = true;
+      try {
+        alarm.ring(
+            nanos,
+            () -> {
+              synchronized (this) {
+                watchesSilence = false;
+              }
+              sendDelayed();
+            });
+      } catch (RejectedExecutionException e) {
+        // The node stops, which ends the messages in flight.
+      }
+    }
+
+    private List<Asked> take(long now) {
       int most = delay.returning() ? 1 : MESSAGES_IN_FLIGHT;
       if (waiting.isEmpty()
           || (inFlight >= most && now - lastSentNanos < SILENCE_NANOS)
@@ -228,7 +258,9 @@ final class Forwarder {
     private void settle(List<Asked> together, ForwardReply.Result result, Throwable failure) {
       if (together.size() == 1) {
         settle(together.get(0), result, failure);
-      } else if (failure != null && mayConcernSome(Futures.cause(failure))) {
+      } else if (failure == null
+          ? result.equals(ForwardRequest.Write.DECLINED)
+          : mayConcernSome(Futures.cause(failure))) {
         together.forEach(asked -> sendAgain(List.of(asked)));
       } else if (failure != null) {
         together.forEach(asked -> settle(asked, null, failure));
@@ -285,7 +317,7 @@ final class Forwarder {
     }
   }
 
-  private static ForwardRequest bundle(List<Asked> together, long millisLeft) {
+  private ForwardRequest bundle(List<Asked> together, long millisLeft) {
     ForwardRequest first = together.get(0).request();
     if (first instanceof ForwardRequest.Read read) {
       List<Query> queries =
@@ -305,6 +337,7 @@ final class Forwarder {
         millisLeft,
         commands.size() == 1
             ? commands.get(0)
-            : BundleCodec.ofCommands(commands).routedBy(first.slotEpoch()));
+            : BundleCodec.ofCommands(commands).routedBy(first.slotEpoch()),
+        commands.size() > 1 && rules.allows(Feature.MERGED_WRITES));
   }
 }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.CrowdedWrites;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -37,6 +38,8 @@ import java.util.function.Supplier;
  * and fail with a {@link io.raftwood.raft.failure.ReplicationException} only.
  */
 public final class RequestRouter implements GroupClient, Transactions {
+  private static final Bytes CROWDED = TransactionCodec.encode(new TransactionResult.Crowded());
+
   private final GroupLocator locator;
   private final LocalReplicas replicas;
   private final RequestRules rules;
@@ -105,7 +108,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     Command command =
         new Command(
             Transaction.FAMILY, options.idempotencyKey(), TransactionCodec.encode(transaction));
-    return attempt(owner, command, options)
+    return CrowdedWrites.resend(options.alone(), CROWDED, () -> attempt(owner, command, options))
         .thenApply(
             done ->
                 new Replicated<>(
@@ -238,6 +241,10 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   ReceivedResponseBudget arrived() {
     return arrived;
+  }
+
+  RequestRules rules() {
+    return rules;
   }
 
   Forwarder forwarder() {

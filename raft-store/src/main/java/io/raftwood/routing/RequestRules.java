@@ -1,5 +1,7 @@
 package io.raftwood.routing;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.ReplicationException;
@@ -11,11 +13,6 @@ public interface RequestRules {
   /** Whether {@code query} is fast enough to be batched with others. */
   boolean isShort(Query query);
 
-  /** Whether every node knows {@link io.raftwood.raft.entry.IfCached}. */
-  default boolean allowsIfCached() {
-    return false;
-  }
-
   /** Why {@code command} must not be sent to any node now: one of them may be unable to read it. */
   default Optional<ReplicationException> refusal(Command command) {
     return Optional.empty();
@@ -24,5 +21,18 @@ public interface RequestRules {
   /** Why {@code query} must not be sent to any node now. */
   default Optional<ReplicationException> refusal(Query query) {
     return Optional.empty();
+  }
+
+  /** Whether all nodes have {@code feature}. */
+  default boolean allows(Feature feature) {
+    return false;
+  }
+
+  /**
+   * Whether {@code result} says that a bundle's {@code command} did nothing because its log entry
+   * had no budget left, and the bundle's owner leaves it to the router to send it again.
+   */
+  default boolean resends(Command command, Bytes result) {
+    return false;
   }
 }

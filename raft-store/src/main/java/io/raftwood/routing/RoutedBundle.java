@@ -19,12 +19,12 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -256,9 +256,9 @@ final class RoutedBundle implements Bundle {
     return asked.what().payload().length();
   }
 
-  private static <T> Queue<List<Asked<T>>> parts(
+  private static <T> Deque<List<Asked<T>>> parts(
       List<Asked<T>> all, int most, ToIntFunction<Asked<T>> size) {
-    Queue<List<Asked<T>>> parts = new ArrayDeque<>();
+    Deque<List<Asked<T>>> parts = new ArrayDeque<>();
     List<Asked<T>> part = new ArrayList<>();
     long bytes = 0;
     for (Asked<T> asked : all) {
@@ -274,7 +274,7 @@ final class RoutedBundle implements Bundle {
     return parts;
   }
 
-  private void sendNext(Queue<List<Asked<Command>>> parts) {
+  private void sendNext(Deque<List<Asked<Command>>> parts) {
     List<Asked<Command>> part = parts.poll();
     if (part == null) {
       return;
@@ -288,10 +288,39 @@ final class RoutedBundle implements Bundle {
                     List.of());
                 return;
               }
+              Optional<List<Bytes>> some =
+                  failure == null ? beforeCrowded(part, done) : Optional.empty();
+              some.ifPresent(results -> parts.addFirst(part.subList(results.size(), part.size())));
               // Send the next part before completing the replies.
               sendNext(parts);
-              settle(part, done, failure);
+              some.ifPresentOrElse(
+                  results -> reply(part.subList(0, results.size()), results, done),
+                  () -> settle(part, done, failure));
             });
+  }
+
+  /**
+   * If the last commands found their entry's budget used up and are to be sent again, the results
+   * of those before them. An atomic bundle is sent again only as a whole.
+   */
+  private Optional<List<Bytes>> beforeCrowded(List<Asked<Command>> part, Replicated<Bytes> done) {
+    if (keys.isPresent() || part.get(0).options().deadline().passed()) {
+      return Optional.empty();
+    }
+    List<Bytes> results;
+    try {
+      results =
+          part.size() == 1 ? List.of(done.value()) : BundleCodec.parts(done.value(), part.size());
+    } catch (MalformedBytesException | OutOfMemoryError e) {
+      return Optional.empty(); // settle reports it
+    }
+    int ran = results.size();
+    while (ran > 0 && router.rules().resends(part.get(ran - 1).what(), results.get(ran - 1))) {
+      ran--;
+    }
+    return ran == results.size() || (atomic && ran > 0)
+        ? Optional.empty()
+        : Optional.of(results.subList(0, ran));
   }
 
   /** One retry key stands for the whole part, unless each of its commands has its own. */

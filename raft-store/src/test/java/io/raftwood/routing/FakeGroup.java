@@ -37,6 +37,7 @@ final class FakeGroup implements RaftGroup {
 
   volatile boolean leads = true;
   volatile boolean overloaded;
+  volatile boolean expensive;
   volatile Function<Integer, CompletableFuture<Committed>> onPropose =
       attempt -> CompletableFuture.completedFuture(new Committed(RESULT, 7));
   volatile Function<ReadConsistency, CompletableFuture<QueryResult>> onQuery =
@@ -85,6 +86,11 @@ final class FakeGroup implements RaftGroup {
   @Override
   public boolean isOverloaded() {
     return overloaded;
+  }
+
+  @Override
+  public boolean fillsTurn(Command command) {
+    return expensive;
   }
 
   @Override

@@ -73,6 +73,18 @@ class ForwardServiceTest {
   }
 
   @Test
+  void declinesOnlyWritesThatAreMergedAndExpensive() {
+    ForwardRequest merged = new ForwardRequest.Write(FakeGroup.NAME, 60_000, COMMAND, true);
+    assertThat(serve(merged).result()).isEqualTo(FakeGroup.RESULT);
+
+    replica.expensive = true;
+
+    assertThat(serve(merged)).isEqualTo(ForwardRequest.Write.DECLINED);
+    assertThat(serve(write(FakeGroup.NAME)).result()).isEqualTo(FakeGroup.RESULT);
+    assertThat(replica.proposed).hasSize(2);
+  }
+
+  @Test
   void aGroupThatIsNotHereIsNotLedHere() {
     assertThat(catchThrowable(() -> serve(write("data-9"))))
         .isInstanceOfSatisfying(NotLeaderException.class, e -> assertThat(e.leader()).isEmpty());

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -43,11 +45,22 @@ class ForwarderTest {
         }
       };
   private long now;
+  private int level = FeatureLevel.NEWEST;
   private final List<Runnable> alarms = new ArrayList<>();
   private final Forwarder forwarder =
       new Forwarder(
           transport,
-          query -> query.family() != LONG_FAMILY,
+          new RequestRules() {
+            @Override
+            public boolean isShort(Query query) {
+              return query.family() != LONG_FAMILY;
+            }
+
+            @Override
+            public boolean allows(Feature feature) {
+              return feature == Feature.MERGED_WRITES && feature.isEnabledAt(level);
+            }
+          },
           () -> now,
           (nanos, task) -> alarms.add(task));
 
@@ -109,6 +122,40 @@ class ForwarderTest {
     now = Duration.ofMillis(20).toNanos();
     write("command", Optional.empty());
     assertThat(sent).hasSize(2);
+  }
+
+  @Test
+  void whatWaitsBehindASlowWriteLeavesThoughNothingElseComes() {
+    writes(2);
+    now = Duration.ofMillis(20).toNanos();
+
+    passTime();
+
+    assertThat(sent).hasSize(2);
+  }
+
+  @Test
+  void writesThatTheLeaderDeclinesTogetherAreSentAndAnsweredSingly() {
+    List<CompletableFuture<ForwardReply.Result>> asked = writes(3);
+    replyToTheFirst();
+
+    replies.get(1).complete(ForwardReply.encode(ForwardRequest.Write.DECLINED));
+    reply(3, Bytes.utf8("cheap"));
+
+    assertThat(sent)
+        .extracting(request -> ((ForwardRequest.Write) request).merged())
+        .containsExactly(false, true, false, false);
+    assertThat(asked.get(1)).isNotDone();
+    assertThat(asked.get(2).join().result()).isEqualTo(Bytes.utf8("cheap"));
+  }
+
+  @Test
+  void anOlderLeaderGetsPlainBundles() {
+    level = Feature.MERGED_WRITES.level() - 1;
+    writes(3);
+    replyToTheFirst();
+
+    assertThat(((ForwardRequest.Write) sent.get(1)).merged()).isFalse();
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.raftwood.server.member;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cache.CacheCommand;
+import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
@@ -30,11 +33,6 @@ record LevelRules(
   }
 
   @Override
-  public boolean allowsIfCached() {
-    return Feature.CACHED_QUERIES.isEnabledAt(level.getAsInt());
-  }
-
-  @Override
   public Optional<ReplicationException> refusal(Command command) {
     return refusal(at -> gate.refusal(command, at));
   }
@@ -42,6 +40,19 @@ record LevelRules(
   @Override
   public Optional<ReplicationException> refusal(Query query) {
     return refusal(at -> gate.refusal(query, at));
+  }
+
+  @Override
+  public boolean allows(Feature feature) {
+    return feature.isEnabledAt(level.getAsInt());
+  }
+
+  /**
+   * A Redis connection resends by itself, with new retry keys; records and trees need no budget.
+   */
+  @Override
+  public boolean resends(Command command, Bytes result) {
+    return command.family() == CacheCommand.FAMILY && result.equals(CacheResultCodec.CROWDED);
   }
 
   private Optional<ReplicationException> refusal(

@@ -6,6 +6,7 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
@@ -67,6 +68,7 @@ public final class EntryApplier {
   private Position position = Position.ZERO;
   private int level = FeatureLevel.FIRST;
   private Ownership ownership = Ownership.INITIAL;
+  private ApplyProgress progress = ApplyProgress.IGNORED;
 
   /**
    * An applier of an empty group that nobody watches, and that throws what its machines throw.
@@ -102,6 +104,10 @@ public final class EntryApplier {
    */
   public Position position() {
     return position;
+  }
+
+  void reportTo(ApplyProgress listener) {
+    progress = listener;
   }
 
   int level() {
@@ -275,10 +281,12 @@ public final class EntryApplier {
 
     private Bytes applyOne(Command command) {
       commands++;
+      progress.begins(budget.isLeft());
       long memory = MemoryMeter.mark();
       Bytes result = stored.remembered(command).orElseGet(() -> contained(command));
       MemoryMeter.reset(memory);
       MemoryMeter.keep(result.length());
+      progress.ends();
       return result;
     }
 

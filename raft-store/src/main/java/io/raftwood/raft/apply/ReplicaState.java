@@ -8,6 +8,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Query;
@@ -366,6 +367,11 @@ public final class ReplicaState implements AutoCloseable {
     private final MemoryMeter meter =
         MemoryMeter.waiting(memory.grant(WorkingMemory.Purpose.APPLY));
     private StorageBatch batch = tablet.newBatch();
+
+    /** Reports the commands of the following entries to {@code progress}. */
+    public void reportTo(ApplyProgress progress) {
+      applier.reportTo(progress);
+    }
 
     /** The split that the entry would perform if it were applied next. */
     public Optional<KernelCommand.Split> splitBy(long index, Bytes entry) {

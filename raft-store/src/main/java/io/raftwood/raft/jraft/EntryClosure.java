@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -23,8 +24,8 @@ final class EntryClosure implements Closure {
     this.outcome = outcome;
   }
 
-  void applying() {
-    outcome.applying();
+  ApplyProgress applying() {
+    return outcome.applying();
   }
 
   void applied(List<Bytes> results, long index) {

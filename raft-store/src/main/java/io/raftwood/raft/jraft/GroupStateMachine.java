@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.AppliedEntry;
 import io.raftwood.raft.apply.ReplicaState;
@@ -66,9 +67,10 @@ final class GroupStateMachine extends StateMachineAdapter {
         int hidden = LargeEntries.hiddenBytes(entries.getData());
         bytes += Math.max(hidden, entries.getData().remaining());
         long index = entries.getIndex();
-        if (entries.done() instanceof EntryClosure closure) {
-          closure.applying();
-        }
+        round.reportTo(
+            entries.done() instanceof EntryClosure closure
+                ? closure.applying()
+                : ApplyProgress.IGNORED);
         AppliedEntry result =
             hidden > 0
                 ? round.apply(index, entries.getTerm(), hidden, () -> load(index))

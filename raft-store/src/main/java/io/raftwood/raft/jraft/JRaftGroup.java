@@ -19,6 +19,7 @@ import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ChangeSource;
+import io.raftwood.raft.apply.CommandKinds;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.KernelCommand;
@@ -31,6 +32,7 @@ import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.queue.ClusterClock;
+import io.raftwood.raft.queue.CommandCosts;
 import io.raftwood.raft.queue.EntrySink;
 import io.raftwood.raft.queue.LeaderLease;
 import io.raftwood.raft.queue.ProposalQueue;
@@ -61,6 +63,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final ReplicaState state;
   private final ReplicaRole role;
   private final ProposalQueue proposals;
+  private final CommandCosts costs;
   private final DiskSpaceGate gate;
   private final GroupReads reads;
   private final BarrierHashes hashes;
@@ -115,6 +118,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         new TimeKeeper(
             spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
     role = new ReplicaRole(spec, state, clock, time);
+    costs = new CommandCosts(new CommandKinds(spec.machines())::of, System::nanoTime);
     gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.space().group());
     handle =
         JRaftNodeHandle.start(
@@ -173,12 +177,17 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   @Override
   public Optional<String> leader() {
     Optional<PeerId> target = control.transferTarget();
-    return target.isPresent() ? spec.nodeName().apply(target.get()) : presentLeader();
+    return target.isPresent() ? spec.nodeName().apply(target.get()) : role.leader(node());
   }
 
   @Override
   public boolean isOverloaded() {
-    return state.memory().isBusy() && leader().isPresent();
+    return (state.memory().isBusy() || proposals.isBacklogged()) && leader().isPresent();
+  }
+
+  @Override
+  public boolean fillsTurn(Command command) {
+    return leads() && costs.fillsTurn(command);
   }
 
   @Override
@@ -218,7 +227,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
           new GroupUnavailableException(
               spec.group() + ": has not reached slot epoch " + command.slotEpoch()));
     }
-    return proposals.submit(command, deadline, grace);
+    return proposals.submit(command, deadline, grace, costs.estimate(command));
   }
 
   private void append(Bytes entry, EntrySink.Outcome outcome) {
@@ -296,7 +305,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return new ReplicaStatus(
         spec.group(),
         role.role(node),
-        presentLeader(),
+        role.leader(node()),
         role.term(),
         durable,
         Math.min(node.getLastCommittedIndex(), durable),
@@ -437,13 +446,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** Commands that wait for the log or are in it, not yet applied. */
   public int pendingCommands() {
     return proposals.size();
-  }
-
-  private Optional<String> presentLeader() {
-    return node()
-        .knownLeader()
-        .filter(leader -> !leader.isEmpty())
-        .flatMap(leader -> spec.nodeName().apply(Peers.fromJRaft(leader)));
   }
 
   private NotLeaderException notLeader() {

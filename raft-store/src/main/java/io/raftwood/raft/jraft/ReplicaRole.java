@@ -5,6 +5,7 @@ import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.queue.ClusterClock;
 import io.raftwood.raft.time.TimeKeeper;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -129,5 +130,12 @@ final class ReplicaRole {
     time.leaderStopped();
     leadershipEnd.complete(null);
     spec.faults().fault(spec.group() + ": " + what, cause);
+  }
+
+  /** The name of the node that leads, as far as {@code node} knows. */
+  Optional<String> leader(ReplicaNode node) {
+    return node.knownLeader()
+        .filter(leader -> !leader.isEmpty())
+        .flatMap(leader -> spec.nodeName().apply(Peers.fromJRaft(leader)));
   }
 }

@@ -97,6 +97,17 @@ public interface Machine {
   }
 
   /**
+   * A hash of what {@code payload}, a command or a transaction's query, does: by default its format
+   * and tag. The leader expects those of one kind and size to take equally long. Asked from any
+   * thread, and never at apply.
+   *
+   * @throws io.raftwood.bytes.MalformedBytesException when it cannot be decoded
+   */
+  default int kind(Bytes payload) {
+    return payload.length() < 2 ? 0 : payload.at(0) << Byte.SIZE | payload.at(1);
+  }
+
+  /**
    * Whether {@code command} may add to what is stored. Asked before it enters the log, from any
    * thread, while disks are full: such a command is refused then, to leave space for deletes. Also
    * {@code true} for an undecodable command.

@@ -1,6 +1,7 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.failure.ReplicationException;
 import java.util.List;
 
@@ -15,8 +16,12 @@ public interface EntrySink {
 
   /** The callback for one entry's outcome. */
   interface Outcome {
-    /** The entry is committed, and this replica begins to apply it. */
-    default void applying() {}
+    /**
+     * The entry is committed, and this replica begins to apply it; returns whom apply reports to.
+     */
+    default ApplyProgress applying() {
+      return ApplyProgress.IGNORED;
+    }
 
     /** The entry was applied here: the results of its commands in order, and its log index. */
     void applied(List<Bytes> results, long index);

@@ -27,7 +27,6 @@ final class LargeCommandThrottle {
   private final WorkingMemory memory;
   private final Queue<Unwritten> unwritten = new ConcurrentLinkedQueue<>();
   private volatile boolean awaitsMemory;
-  private volatile boolean lastFilledItsEntry;
   private volatile double nanosPerByte = FIRST_NANOS_PER_BYTE;
 
   /** An entry that has working memory until it is in the log. */
@@ -84,11 +83,6 @@ final class LargeCommandThrottle {
     }
   }
 
-  /** Whether a command of so many bytes lets smaller ones go first. */
-  boolean yields(long bytes) {
-    return bytes > ProposalQueue.BYTES_PER_ENTRY && (lastFilledItsEntry || waits(bytes));
-  }
-
   /**
    * Whether a command will be applied in time, as it seems from the last one: an outcome that
    * nobody knows is worse than a refusal.
@@ -100,7 +94,6 @@ final class LargeCommandThrottle {
 
   /** A command of so many bytes was proposed. */
   void proposed(long bytes) {
-    lastFilledItsEntry = bytes > ProposalQueue.BYTES_PER_ENTRY;
     if (isLarge(bytes)) {
       inFlight.incrementAndGet();
     }

@@ -3,6 +3,7 @@ package io.raftwood.raft.queue;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
+import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -30,10 +31,10 @@ import java.util.function.Supplier;
 /**
  * Packs the commands that wait into few log entries: at most {@link
  * ProposalSettings#entriesInFlightMax} in flight, each with all waiting commands up to {@link
- * ProposalSettings#COMMANDS_PER_ENTRY_MAX} or {@link #BYTES_PER_ENTRY}; a larger command goes
- * alone. A lone command goes at once; under load entries grow by themselves, and every fixed cost
- * (log sync, message, wake-up) is paid once per entry. Commands that go alone take turns with the
- * others.
+ * ProposalSettings#COMMANDS_PER_ENTRY_MAX}, {@link #BYTES_PER_ENTRY} or {@link Turns#NANOS}; a
+ * larger command goes alone. A lone command goes at once; under load entries grow by themselves,
+ * and every fixed cost (log sync, message, wake-up) is paid once per entry. In a backlog, commands
+ * take {@link Turns}.
  *
  * <p>Thread-safe, never blocks. A thread that submits a command or completes an entry also packs
  * and sends, unless another does.
@@ -42,9 +43,6 @@ public final class ProposalQueue {
   /** An entry is not filled beyond this many payload bytes. */
   public static final int BYTES_PER_ENTRY = ProposalSettings.ENTRY_BYTES;
 
-  /** Accounted for each command beside its payload. */
-  private static final int COMMAND_OVERHEAD_BYTES = 64;
-
   private final String group;
   private final ProposalSettings settings;
   private final ByteBudget budget;
@@ -52,7 +50,7 @@ public final class ProposalQueue {
   private final EntrySink sink;
   private final BatchDelay delay;
 
-  private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
+  private final Turns turns;
   private final Set<Batch> inFlightBatches = ConcurrentHashMap.newKeySet();
   private final AtomicInteger commands = new AtomicInteger();
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -76,17 +74,19 @@ public final class ProposalQueue {
     this.clock = clock;
     this.sink = sink;
     this.delay = delay;
+    turns = new Turns(delay::now);
     large = new LargeCommandThrottle(memory);
   }
 
-  /** Proposes a command, see {@link RaftGroup#propose}. */
+  /** Proposes a command that takes no time to apply, see {@link RaftGroup#propose}. */
   public CompletableFuture<Committed> submit(Command command, Deadline deadline) {
-    return submit(command, deadline, Duration.ZERO);
+    return submit(command, deadline, Duration.ZERO, CommandCosts.Estimate.NONE);
   }
 
   /** Proposes a command whose deadline is extended by {@code grace} once it is being applied. */
-  public CompletableFuture<Committed> submit(Command command, Deadline deadline, Duration grace) {
-    Pending pending = new Pending(command, deadline, grace);
+  public CompletableFuture<Committed> submit(
+      Command command, Deadline deadline, Duration grace, CommandCosts.Estimate cost) {
+    Proposal pending = new Proposal(command, deadline, grace, cost);
     if (commands.incrementAndGet() > settings.commandsMax()) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
@@ -97,7 +97,7 @@ public final class ProposalQueue {
       return CompletableFuture.failedFuture(
           new OverloadedException("the node's proposal byte budget is exhausted"));
     }
-    waiting.add(pending);
+    turns.waiting.add(pending);
     pump();
     return pending.future;
   }
@@ -105,6 +105,11 @@ public final class ProposalQueue {
   /** Commands waiting or in flight. */
   public int size() {
     return commands.get();
+  }
+
+  /** Whether commands wait for their turn behind expensive ones. */
+  public boolean isBacklogged() {
+    return turns.isBacklogged(inFlightBatches.stream().anyMatch(flying -> flying.applying));
   }
 
   /**
@@ -154,14 +159,15 @@ public final class ProposalQueue {
    * Removes commands at once, not when their turn comes: it never does while the entries in flight
    * are stuck, and the commands hold bytes of the whole node's budget.
    */
-  private void refuse(Predicate<Pending> which, Supplier<ReplicationException> failure) {
-    List<Pending> refused = new ArrayList<>();
-    waiting.removeIf(pending -> which.test(pending) && pending.claim() && refused.add(pending));
+  private void refuse(Predicate<Proposal> which, Supplier<ReplicationException> failure) {
+    List<Proposal> refused = new ArrayList<>();
+    turns.waiting.removeIf(
+        pending -> which.test(pending) && pending.claim() && refused.add(pending));
     if (refused.isEmpty()) {
       return;
     }
     ReplicationException why = failure.get();
-    for (Pending pending : refused) {
+    for (Proposal pending : refused) {
       settle(pending);
       pending.future.completeExceptionally(why);
     }
@@ -182,26 +188,37 @@ public final class ProposalQueue {
   private void sendAll() {
     while (pauses.get() == 0
         && !large.awaitsMemory()
-        && inFlight.get() < settings.entriesInFlightMax()
-        && worthAnEntry()) {
-      List<Pending> batch = nextBatch();
-      if (batch.isEmpty()) {
-        return;
+        && inFlight.get() < settings.entriesInFlightMax()) {
+      Proposal oldest = turns.waiting.peek();
+      boolean idle = inFlight.get() == 0;
+      if (oldest == null || !worthAnEntry(oldest, idle)) {
+        break;
       }
-      inFlight.incrementAndGet();
-      inFlightCommands.addAndGet(batch.size());
-      Batch flying = new Batch(batch);
-      large.proposed(flying.firstBytes());
-      inFlightBatches.add(flying);
-      if (batch.get(0).command.payload().length() > BYTES_PER_ENTRY) {
-        large.withMemory(flying, flying.firstBytes(), () -> send(flying), this::pump);
-      } else {
-        send(flying);
+      boolean held = large.waits(oldest.bytes());
+      Turns.Turn turn = turns.next(oldest, held, idle);
+      List<Proposal> batch = pack(turn.commands());
+      if (!batch.isEmpty()) {
+        launch(batch, turn.overtakes());
+      } else if (held) {
+        break;
       }
     }
     // Only this thread sends, so that an empty flight stays empty while there is a pause.
     if (pauses.get() > 0 && inFlight.get() == 0) {
       announceEmptyFlight();
+    }
+  }
+
+  private void launch(List<Proposal> batch, boolean overtakes) {
+    inFlight.incrementAndGet();
+    inFlightCommands.addAndGet(batch.size());
+    Batch flying = new Batch(batch, overtakes);
+    large.proposed(flying.firstBytes());
+    inFlightBatches.add(flying);
+    if (batch.get(0).command.payload().length() > BYTES_PER_ENTRY) {
+      large.withMemory(flying, flying.firstBytes(), () -> send(flying), this::pump);
+    } else {
+      send(flying);
     }
   }
 
@@ -231,65 +248,57 @@ public final class ProposalQueue {
 
   /**
    * Whether to send an entry now. With none in flight, yes, after the batch delay. Otherwise only
-   * if the queued commands fill an entry: they would go into the next one anyway.
+   * if the queued commands fill an entry: they would go into the next one anyway. An expensive
+   * command follows no entry in flight: nothing could go between them, and apply might hold back
+   * that entry's replies until both are done.
    */
-  private boolean worthAnEntry() {
-    Pending head = next();
-    if (head == null || large.waits(head.bytes())) {
-      return false;
-    }
-    if (!head.equals(waiting.peek())) {
-      return true;
+  private boolean worthAnEntry(Proposal oldest, boolean idle) {
+    if (oldest.cost.nanos() >= Turns.NANOS) {
+      return idle;
     }
     int wait = commands.get() - inFlightCommands.get();
     return wait >= settings.fullEntryCommands()
-        || head.bytes() >= BYTES_PER_ENTRY / 4
-        || (inFlight.get() == 0 && delay.complete(wait, this::pump));
+        || oldest.bytes() >= BYTES_PER_ENTRY / 4
+        || (idle && delay.complete(wait, this::pump));
   }
 
-  /**
-   * The next command to pack; null if none is queued. A command that fills an entry can take a
-   * second to apply, and a small write must not wait for dozens of them. Kernel commands keep their
-   * place.
-   */
-  private Pending next() {
-    Pending head = waiting.peek();
-    if (head == null || !large.yields(head.bytes())) {
-      return head;
-    }
-    return waiting.stream()
-        .filter(pending -> pending.bytes() <= BYTES_PER_ENTRY)
-        .findFirst()
-        .filter(pending -> !pending.alone())
-        .orElse(head);
-  }
-
-  private List<Pending> nextBatch() {
-    List<Pending> batch = new ArrayList<>();
+  private List<Proposal> pack(Iterable<Proposal> candidates) {
+    List<Proposal> batch = new ArrayList<>();
     long bytes = 0;
-    Pending head;
-    while (batch.size() < ProposalSettings.COMMANDS_PER_ENTRY_MAX && (head = next()) != null) {
-      if (!batch.isEmpty() && !head.mayJoin(batch.get(0), bytes)) {
+    long nanos = 0;
+    for (Proposal head : candidates) {
+      long cost = head.cost.nanos();
+      if (batch.isEmpty()
+          ? large.waits(head.bytes())
+          : !head.mayJoin(batch.get(0), bytes) || nanos + cost > Turns.NANOS) {
         break;
       }
-      // Not poll: another thread may have refused the head meanwhile, and the next one is new.
-      waiting.remove(head);
-      if (!head.claim()) {
-        continue;
-      }
-      if (!large.lasts(head.bytes(), head.deadline)) {
-        settle(head);
-        head.future.completeExceptionally(
-            head.deadline.passed() ? tooLate() : new OverloadedException(tooSlow()));
+      if (!take(head)) {
         continue;
       }
       batch.add(head);
       bytes += head.bytes();
-      if (head.alone()) {
+      nanos += cost;
+      if (head.alone() || batch.size() == ProposalSettings.COMMANDS_PER_ENTRY_MAX) {
         break;
       }
     }
     return batch;
+  }
+
+  /** Takes a command out of the queue; false if it is refused, here or by another thread. */
+  private boolean take(Proposal next) {
+    turns.waiting.remove(next);
+    if (!next.claim()) {
+      return false;
+    }
+    if (large.lasts(next.bytes(), next.deadline)) {
+      return true;
+    }
+    settle(next);
+    next.future.completeExceptionally(
+        next.deadline.passed() ? tooLate() : new OverloadedException(tooSlow()));
+    return false;
   }
 
   private String tooSlow() {
@@ -300,62 +309,21 @@ public final class ProposalQueue {
     return new GroupUnavailableException(group + ": not proposed before the deadline");
   }
 
-  private void settle(Pending pending) {
+  private void settle(Proposal pending) {
     commands.decrementAndGet();
     budget.release(pending.bytes());
   }
 
-  /** A command that is queued or in flight. */
-  private static final class Pending {
-    final Deadline deadline;
-    private final Duration grace;
-    private final long bytes;
-    private final int slotEpoch;
-    private final boolean alone;
-
-    /** Null once it is in its entry: a large one would stay in memory until it is applied. */
-    private Command command;
-
-    final CompletableFuture<Committed> future = new CompletableFuture<>();
-    private final AtomicBoolean claimed = new AtomicBoolean();
-
-    Pending(Command command, Deadline deadline, Duration grace) {
-      this.command = command;
-      this.deadline = deadline;
-      this.grace = grace;
-      bytes = (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
-      slotEpoch = command.slotEpoch();
-      alone = command.family() == 0;
-    }
-
-    /** Gives the caller the sole right to pack or refuse the command, and to release its budget. */
-    boolean claim() {
-      return claimed.compareAndSet(false, true);
-    }
-
-    /** The kernel's own commands (barriers) never share an entry. */
-    boolean alone() {
-      return alone;
-    }
-
-    /** Whether it fits into an entry of {@code packed} bytes that begins with {@code first}. */
-    boolean mayJoin(Pending first, long packed) {
-      return !alone() && packed + bytes() <= BYTES_PER_ENTRY && slotEpoch == first.slotEpoch;
-    }
-
-    long bytes() {
-      return bytes;
-    }
-  }
-
   /** An entry in flight. */
   private final class Batch implements EntrySink.Outcome {
-    private final List<Pending> batch;
+    private final List<Proposal> batch;
+    private final boolean overtakes;
     private final AtomicBoolean finished = new AtomicBoolean();
     private final long sentNanos = delay.now();
     private volatile boolean applying;
 
-    Batch(List<Pending> batch) {
+    Batch(List<Proposal> batch, boolean overtakes) {
+      this.overtakes = overtakes;
       this.batch = batch;
     }
 
@@ -366,7 +334,7 @@ public final class ProposalQueue {
 
     List<Command> takeCommands() {
       List<Command> packed = new ArrayList<>(batch.size());
-      for (Pending pending : batch) {
+      for (Proposal pending : batch) {
         packed.add(pending.command);
         pending.command = null;
       }
@@ -374,8 +342,9 @@ public final class ProposalQueue {
     }
 
     @Override
-    public void applying() {
+    public ApplyProgress applying() {
       applying = true;
+      return new ApplyTimer(batch, delay::now);
     }
 
     @Override
@@ -383,6 +352,9 @@ public final class ProposalQueue {
       if (results.size() != batch.size()) {
         failed(new OutcomeUnknownException(group + ": entry " + index + " gave no results here"));
         return;
+      }
+      if (!overtakes) {
+        turns.oldestApplied(sentNanos);
       }
       if (finish()) {
         for (int i = 0; i < batch.size(); i++) {
@@ -398,14 +370,14 @@ public final class ProposalQueue {
     @Override
     public void failed(ReplicationException failure) {
       if (finish()) {
-        for (Pending pending : batch) {
+        for (Proposal pending : batch) {
           pending.future.completeExceptionally(failure);
         }
       }
     }
 
     void expire() {
-      for (Pending pending : batch) {
+      for (Proposal pending : batch) {
         long graceNanos = applying ? pending.grace.toNanos() : 0;
         if (pending.deadline.remainingNanos() <= -graceNanos && !pending.future.isDone()) {
           pending.future.completeExceptionally(
@@ -423,7 +395,7 @@ public final class ProposalQueue {
       if (!finished.compareAndSet(false, true)) {
         return false;
       }
-      for (Pending pending : batch) {
+      for (Proposal pending : batch) {
         settle(pending);
       }
       inFlightBatches.remove(this);

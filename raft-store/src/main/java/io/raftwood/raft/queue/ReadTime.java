@@ -16,7 +16,7 @@ public final class ReadTime implements LongSupplier {
    * Changes nothing but by its entry's stamp. Every feature level knows it, and a full disk takes
    * it.
    */
-  private static final Command TICK = new KernelCommand.Raise(0, 0).toCommand();
+  static final Command TICK = new KernelCommand.Raise(0, 0).toCommand();
 
   private final ClusterClock clock;
   private final ReadIndexQueue ticks;

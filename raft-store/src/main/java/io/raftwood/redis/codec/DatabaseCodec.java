@@ -46,6 +46,13 @@ public final class DatabaseCodec {
         : Optional.empty();
   }
 
+  /** The database and the tag of {@code payload}, wrapped or not, as one number; copies nothing. */
+  public static int databaseAndTag(Bytes payload) {
+    return isWrapped(payload) && payload.length() > HEADER_BYTES + 1
+        ? payload.at(2) << Byte.SIZE | payload.at(HEADER_BYTES + 1)
+        : RedisFields.tagOf(payload);
+  }
+
   /** Like {@link RedisReadCodec#isLong}, for a query of any database. */
   public static boolean isLong(Bytes query) {
     return unwrap(query)

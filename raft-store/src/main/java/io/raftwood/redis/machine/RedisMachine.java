@@ -381,6 +381,11 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   @Override
+  public int kind(Bytes payload) {
+    return RedisKinds.of(payload);
+  }
+
+  @Override
   public boolean isCrowded(Bytes result) {
     return result.equals(CROWDED);
   }

@@ -2,6 +2,7 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.CrowdedWrites;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -43,9 +44,6 @@ import java.util.function.Supplier;
 
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements GroupStore {
-
-  /** How often a write is tried if other commands use up its log entry's budget. */
-  private static final int ATTEMPTS = 10;
 
   private final GroupClient client;
   private final KvGroups groups;
@@ -237,7 +235,7 @@ public final class ReplicatedRedisStore implements GroupStore {
       return Optional.empty();
     }
     CompletableFuture<Replicated<RedisReply>> replies =
-        attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
+        attempt(options.alone(), () -> together(key, steps, options.alone()));
     return Optional.of(
         command instanceof RedisTransaction
             ? replies
@@ -256,7 +254,8 @@ public final class ReplicatedRedisStore implements GroupStore {
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
       return attempt(
-          ATTEMPTS, () -> together(key, encoder.together(transaction, slots), options.alone()));
+          options.alone(),
+          () -> together(key, encoder.together(transaction, slots), options.alone()));
     }
     if (!command.writes()) {
       Step step = encoder.step(command, slots);
@@ -264,12 +263,10 @@ public final class ReplicatedRedisStore implements GroupStore {
           ? script(key, step, options)
           : read(key, step.payload(), options);
     }
-    // A bundled write is retried by the bundle's owner, which knows the order.
-    int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
     if (!command.has(CommandFlag.SCRIPT)) {
-      return attempt(attempts, () -> write(key, encoder.step(command, slots), command, options));
+      return attempt(options, () -> write(key, encoder.step(command, slots), command, options));
     }
-    return attempt(attempts, () -> script(key, encoder.step(command, slots), options));
+    return attempt(options, () -> script(key, encoder.step(command, slots), options));
   }
 
   /**
@@ -289,18 +286,9 @@ public final class ReplicatedRedisStore implements GroupStore {
     return send(key, encoder.script(step), options, TransactionSteps::scriptReply);
   }
 
-  /** Retries {@code write}: other clients' commands in its log entry must not make it fail. */
   private static CompletableFuture<Replicated<RedisReply>> attempt(
-      int attempts, Supplier<CompletableFuture<Replicated<RedisReply>>> write) {
-    return attempts == 1
-        ? write.get()
-        : write
-            .get()
-            .thenCompose(
-                done ->
-                    done.value().equals(RedisErrors.CROWDED)
-                        ? attempt(attempts - 1, write)
-                        : CompletableFuture.completedFuture(done));
+      RequestOptions options, Supplier<CompletableFuture<Replicated<RedisReply>>> write) {
+    return CrowdedWrites.resend(options, RedisErrors.CROWDED, write);
   }
 
   @Override

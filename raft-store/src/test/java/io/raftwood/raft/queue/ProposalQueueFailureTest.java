@@ -70,7 +70,8 @@ class ProposalQueueFailureTest {
   void onlyACommandThatIsBeingAppliedGetsItsGrace(
       boolean applying, Duration grace, boolean replied) {
     Deadline soon = Deadline.after(Duration.ofMillis(500));
-    CompletableFuture<Committed> slow = queue.submit(Command.of(9, payload(1)), soon, grace);
+    CompletableFuture<Committed> slow =
+        queue.submit(Command.of(9, payload(1)), soon, grace, CommandCosts.Estimate.NONE);
     if (applying) {
       sink.sent.get(0).outcome().applying();
     }

@@ -139,8 +139,8 @@ class ProposalQueueTest {
         .containsExactly(
             List.of(third, third),
             List.of(third, 5),
-            List.of(larger),
             List.of(5, 5),
+            List.of(larger),
             List.of(larger),
             List.of(larger));
     assertThat(budget.used()).isZero();

@@ -200,9 +200,9 @@ class ReplicatedRedisStoreTest {
     RedisTransaction transaction = new RedisTransaction(Map.of(), List.of(increment));
     assertThat(store.execute(transaction, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Array(List.of(new RedisReply.Number(2))));
-    crowded.addAll(Collections.nCopies(10, alone));
+    crowded.addAll(Collections.nCopies(50, alone));
     assertThat(store.execute(increment, TestOptions.INLINE).join().value())
-        .isEqualTo(RedisErrors.CROWDED);
+        .isEqualTo(new RedisReply.Number(3));
     assertThat(crowded).isEmpty();
   }
 
