@@ -53,6 +53,9 @@ public final class Workloads {
   /** Pinned databases; needs feature level 7. */
   public static final String PINS = "pins";
 
+  /** Pipelined reads over several groups; needs feature level 4. */
+  public static final String PIPELINES = "pipelines";
+
   /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
@@ -71,7 +74,7 @@ public final class Workloads {
 
   /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
-      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS);
+      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES);
 
   /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
@@ -125,6 +128,7 @@ public final class Workloads {
       case QUEUES -> Optional.of(new QueuesWorkload());
       case PUBSUB -> Optional.of(new PubSubWorkload());
       case TRACKING -> Optional.of(new TrackingWorkload());
+      case PIPELINES -> Optional.of(new PipelinesWorkload());
       case GROUPS -> Optional.of(new GroupsWorkload());
       default -> Optional.empty();
     };
