@@ -57,6 +57,8 @@ public enum TestFault {
   SLOW_SPLITS,
   /** The same for a change of the slot rule. */
   SLOW_PINS,
+  /** The caches hold next to nothing, and memtables are flushed every few commits. */
+  TINY_CACHES,
   /** A pin changes although stored keys would belong to another group. */
   PIN_UNCHECKED,
   /**

@@ -23,4 +23,9 @@ final class DiskOptions {
       defaultValue = "auto",
       description = "auto, loop or directories (default: auto, loop mounts if a fault needs them)")
   String disks;
+
+  @Option(
+      names = "--cold-reads",
+      description = "tiny caches and slow reads of the disk; undecided unless most reads miss")
+  boolean coldReads;
 }

@@ -252,6 +252,7 @@ public final class TortureCommand implements Callable<Integer> {
           Networks.Choice.valueOf(networkOptions.network.toUpperCase(Locale.ROOT)),
           networkOptions.tls,
           DiskLayer.Choice.valueOf(diskOptions.disks.toUpperCase(Locale.ROOT)),
+          diskOptions.coldReads,
           networkOptions.port,
           testFaults);
     } catch (IllegalArgumentException e) {

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param network where the nodes live
  * @param tls whether nodes speak TLS with each other
  * @param disks the kind of disks
+ * @param coldReads whether caches are tiny and reads of the disk slow
  * @param firstPort where free ports are looked for on loopback
  * @param testFaults bugs to inject into the servers
  */
@@ -42,6 +43,7 @@ record TorturePlan(
     Networks.Choice network,
     boolean tls,
     DiskLayer.Choice disks,
+    boolean coldReads,
     int firstPort,
     List<String> testFaults) {
   TorturePlan {
@@ -106,6 +108,9 @@ record TorturePlan(
     if (faults.contains(FaultKind.PIN)) {
       names.add("slow-pins");
     }
+    if (coldReads) {
+      names.add("tiny-caches");
+    }
     return names.isEmpty()
         ? List.of()
         : List.of("-Draftwood.test-faults=" + String.join(",", names));
@@ -125,6 +130,7 @@ record TorturePlan(
         + word(network, Networks.Choice.AUTO, " --network ")
         + (tls ? " --tls" : "")
         + word(disks, DiskLayer.Choice.AUTO, " --disks ")
+        + (coldReads ? " --cold-reads" : "")
         + (testFaults.isEmpty() ? "" : " --test-fault " + String.join(",", testFaults));
   }
 

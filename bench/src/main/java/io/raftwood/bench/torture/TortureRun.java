@@ -1,10 +1,11 @@
 package io.raftwood.bench.torture;
 
 import io.raftwood.bench.torture.check.CheckResult;
+import io.raftwood.bench.torture.check.ColdReadsCheck;
 import io.raftwood.bench.torture.check.FailoverCheck;
 import io.raftwood.bench.torture.check.LeadersCheck;
 import io.raftwood.bench.torture.cluster.ClusterShape;
-import io.raftwood.bench.torture.cluster.LeaderWatch;
+import io.raftwood.bench.torture.cluster.NodeWatch;
 import io.raftwood.bench.torture.cluster.Pins;
 import io.raftwood.bench.torture.cluster.ProgramCommand;
 import io.raftwood.bench.torture.cluster.ReplicaComparison;
@@ -17,6 +18,7 @@ import io.raftwood.bench.torture.fault.FaultKind;
 import io.raftwood.bench.torture.fault.FaultSchedule;
 import io.raftwood.bench.torture.fault.PowerCuts;
 import io.raftwood.bench.torture.machine.Preloads;
+import io.raftwood.bench.torture.machine.SlowReads;
 import io.raftwood.bench.torture.network.Links;
 import io.raftwood.bench.torture.network.Network;
 import io.raftwood.bench.torture.network.Networks;
@@ -47,6 +49,9 @@ import java.util.function.Consumer;
 final class TortureRun {
   private static final int CLIENTS = 2;
   private static final Duration QUIET_END = Duration.ofSeconds(2);
+
+  /** Well above the latency from which a node hands its misses to the read pool. */
+  private static final Duration READ_DELAY = Duration.ofNanos(200_000);
 
   private final TorturePlan plan;
   private final long seed;
@@ -87,10 +92,10 @@ final class TortureRun {
    */
   RunReport run() throws IOException, InterruptedException {
     Files.createDirectories(directory);
+    Preloads preloads = preloads();
     Network network = Networks.open(plan.network(), plan.nodes(), plan.firstPort());
     Disks disks = DiskLayer.open(plan.disks(), plan.needsDisks(), plan.nodes(), directory);
     CacheDirectories memory = CacheDirectories.open();
-    Preloads preloads = Preloads.open(plan.needsClocks(), plan.needsSyncs(), directory);
     TortureCluster cluster = newCluster(network, disks, memory, preloads);
     Thread lastResort =
         new Thread(
@@ -121,6 +126,16 @@ final class TortureRun {
     }
     String title = String.format("seed %d, %s", seed, plan.workloads());
     return new RunReport(title, plan.command(seed), facts, results, timeline);
+  }
+
+  private Preloads preloads() throws IOException {
+    Preloads preloads = Preloads.open(plan.needsClocks(), plan.needsSyncs(), directory);
+    if (!plan.coldReads()) {
+      return preloads;
+    }
+    SlowReads disk = SlowReads.compile(directory);
+    disk.delayBy(READ_DELAY);
+    return preloads.with(disk);
   }
 
   private Map<String, String> servers(CacheDirectories memory) {
@@ -163,7 +178,9 @@ final class TortureRun {
     }
     int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
     boolean whole;
-    try (LeaderWatch watch = LeaderWatch.start(cluster, timeline, leaders);
+    Optional<ColdReadsCheck> misses =
+        plan.coldReads() ? Optional.of(new ColdReadsCheck()) : Optional.empty();
+    try (NodeWatch watch = NodeWatch.start(cluster, timeline, leaders, misses);
         ClientThreads threads = ClientThreads.start(workloads, clients, endpoints)) {
       strike(cluster, links, coverage);
       whole = awaitWhole(cluster);
@@ -173,6 +190,7 @@ final class TortureRun {
         .filter(fault -> fault.detail().contains("which "))
         .forEach(fault -> facts.add(fault.name() + " of " + fault.detail()));
     judge(cluster, workloads, endpoints, whole);
+    misses.map(ColdReadsCheck::result).ifPresent(results::add);
     facts.addAll(coverage.misses());
     results.addAll(coverage.results());
     if (!results.stream().allMatch(CheckResult::green)) {

@@ -34,14 +34,15 @@ class TorturePlanTest {
             Networks.Choice.LOOPBACK,
             true,
             DiskLayer.Choice.DIRECTORIES,
+            true,
             24_000,
             List.of("stale-reads"));
     assertThat(plan.command(7))
         .isEqualTo(
             "./raftwood torture --seed 7 --workload register,bank --fault kill-one,deaf"
                 + " --every-fault --duration 60 --rest 9 --nodes 5 --groups 3 --network loopback"
-                + " --tls --disks directories --test-fault stale-reads");
-    assertThat(plan.jvmFlags()).containsExactly("-Draftwood.test-faults=stale-reads");
+                + " --tls --disks directories --cold-reads --test-fault stale-reads");
+    assertThat(plan.jvmFlags()).containsExactly("-Draftwood.test-faults=stale-reads,tiny-caches");
   }
 
   @Test
@@ -104,6 +105,7 @@ class TorturePlanTest {
         Networks.Choice.AUTO,
         false,
         DiskLayer.Choice.AUTO,
+        false,
         24_000,
         List.of());
   }

@@ -180,6 +180,10 @@ final class RocksDbTablet implements Tablet {
             throw e;
           }
           applying.committed(overlay);
+          if (TinyCaches.flushesNow()) {
+            rows.write();
+            db.flush(shared.relieving());
+          }
           return true;
         });
   }

@@ -88,10 +88,10 @@ final class RowCache {
   }
 
   private RowRing ring(int hash) {
-    return rings[hash & RINGS - 1];
+    return rings[TinyCaches.rowHash(hash) & RINGS - 1];
   }
 
   private static int place(int hash) {
-    return (hash >>> Integer.SIZE / 2) % RowRing.PLACES;
+    return (TinyCaches.rowHash(hash) >>> Integer.SIZE / 2) % RowRing.PLACES;
   }
 }

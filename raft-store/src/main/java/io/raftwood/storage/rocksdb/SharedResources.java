@@ -108,7 +108,7 @@ final class SharedResources implements AutoCloseable {
     blockCache =
         own(
             new LRUCache(
-                settings.blockCacheBytes(),
+                TinyCaches.blockCacheBytes(settings.blockCacheBytes()),
                 shardBits(settings.blockCacheBytes()),
                 false,
                 FILTERS_SHARE));

@@ -114,6 +114,10 @@ final class AdminEndpoints {
     return JSON.parseObject(ask("GET", "/admin/growth", SNAPSHOT_TIMEOUT)).getBooleanValue("done");
   }
 
+  String metrics() throws IOException {
+    return ask("GET", "/metrics", TIMEOUT);
+  }
+
   void snapshot() throws IOException {
     ask("POST", "/admin/snapshot", SNAPSHOT_TIMEOUT);
   }

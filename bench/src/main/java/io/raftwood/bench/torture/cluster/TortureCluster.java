@@ -197,6 +197,10 @@ public final class TortureCluster implements AutoCloseable {
     return admin.get(node).replicas();
   }
 
+  String metrics(int node) throws IOException {
+    return admin.get(node).metrics();
+  }
+
   /** The leader of {@code group}, according to a node that responds. */
   public Optional<Integer> leader(String group) {
     for (int i = 0; i < size(); i++) {

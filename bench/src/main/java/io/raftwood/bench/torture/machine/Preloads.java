@@ -6,19 +6,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The libraries that are preloaded into servers to inject clock and sync faults. Immutable. */
+/**
+ * The libraries that are preloaded into servers to inject faults of clocks and disks. Immutable.
+ */
 public final class Preloads {
   private static final String VARIABLE = "LD_PRELOAD";
 
   private final Optional<FakeClocks> clocks;
   private final Optional<SyncFaults> syncs;
   private final Optional<String> noSyncs;
+  private final Map<String, String> ofReads;
 
   private Preloads(
-      Optional<FakeClocks> clocks, Optional<SyncFaults> syncs, Optional<String> noSyncs) {
+      Optional<FakeClocks> clocks,
+      Optional<SyncFaults> syncs,
+      Optional<String> noSyncs,
+      Map<String, String> ofReads) {
     this.clocks = clocks;
     this.syncs = syncs;
     this.noSyncs = noSyncs;
+    this.ofReads = ofReads;
   }
 
   /**
@@ -29,13 +36,19 @@ public final class Preloads {
   public static Preloads open(boolean wantClocks, boolean wantSyncs, Path directory) {
     Optional<FakeClocks> clocks = wantClocks ? FakeClocks.find() : Optional.empty();
     if (!wantSyncs) {
-      return new Preloads(clocks, Optional.empty(), Optional.of("no fault needs them"));
+      return new Preloads(clocks, Optional.empty(), Optional.of("no fault needs them"), Map.of());
     }
     try {
-      return new Preloads(clocks, Optional.of(SyncFaults.compile(directory)), Optional.empty());
+      return new Preloads(
+          clocks, Optional.of(SyncFaults.compile(directory)), Optional.empty(), Map.of());
     } catch (IOException e) {
-      return new Preloads(clocks, Optional.empty(), Optional.of(e.getMessage()));
+      return new Preloads(clocks, Optional.empty(), Optional.of(e.getMessage()), Map.of());
     }
+  }
+
+  /** These libraries, and that of {@code disk}. */
+  public Preloads with(SlowReads disk) {
+    return new Preloads(clocks, syncs, noSyncs, disk.environment());
   }
 
   /** Why clocks cannot be faked; empty if they can. */
@@ -73,13 +86,15 @@ public final class Preloads {
 
   private Map<String, String> together(Map<String, String> ofClocks, Path data, Path order) {
     Map<String, String> all = new TreeMap<>(ofClocks);
-    syncs
-        .map(faults -> faults.environment(data, order))
-        .orElse(Map.of())
-        .forEach(
-            (name, value) ->
-                all.merge(
-                    name, value, (one, other) -> name.equals(VARIABLE) ? one + ":" + other : one));
+    syncs.ifPresent(faults -> add(faults.environment(data, order), all));
+    add(ofReads, all);
     return all;
+  }
+
+  private static void add(Map<String, String> variables, Map<String, String> all) {
+    variables.forEach(
+        (name, value) ->
+            all.merge(
+                name, value, (one, other) -> name.equals(VARIABLE) ? one + ":" + other : one));
   }
 }
