@@ -177,7 +177,7 @@ class TortureIT {
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
-        ("--workload watch,txn,scripts,queues,pubsub,groups,tracking"
+        ("--workload watch,txn,scripts,queues,pubsub,groups,tracking,pipelines"
                 + " --fault kill-leader,pause-leader --every-fault"
                 + " --duration 10 --seed "
                 + SEED)
@@ -193,6 +193,7 @@ class TortureIT {
             "PASSED queues: no element lost",
             "PASSED pubsub: in order, no gap",
             "PASSED groups: new once",
+            "PASSED pipelines: reads in order",
             "PASSED tracking: no old value cached");
   }
 
@@ -215,6 +216,19 @@ class TortureIT {
             "--workload watch,pubsub --fault none --duration 8".split(" "));
     assertThat(ending.text())
         .contains("FAILED watch: every change once, in order", "FAILED pubsub: in order, no gap");
+  }
+
+  /** With its negative control: the same run is red if the groups are asked in no order. */
+  @Test
+  @Tag("release")
+  void pipelinedReadsKeepTheirOrderWhileLeadersMove() throws Exception {
+    String options = "--workload pipelines --fault leader-transfer --duration 40 --groups 3";
+    TortureProcess.Ending ending =
+        TortureProcess.run(directory, (options + " --seed " + SEED).split(" "));
+
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(defective("reads-unordered", options.split(" ")).text())
+        .contains("FAILED pipelines: reads in order", "took effect before an earlier one");
   }
 
   /** Negative control: without it a green run says nothing about the caches of clients. */

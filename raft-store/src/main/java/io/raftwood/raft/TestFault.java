@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 public enum TestFault {
   /** Every replica serves every read from its applied state, however stale. */
   STALE_READS,
+  /** The reads of a pipeline go to all their groups at once, in no order. */
+  READS_UNORDERED,
   /** A command that is repeated under its idempotency key is applied again. */
   APPLY_TWICE,
   /** The Raft log is written but not synced. */

@@ -11,6 +11,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.RetryKeys;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -106,7 +107,7 @@ final class RoutedBundle implements Bundle {
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
     Asked<Query> asked =
         new Asked<>(owner, query, Optional.empty(), options.alone(), new CompletableFuture<>());
-    if (nextKeys.isEmpty()) {
+    if (nextKeys.isEmpty() || TestFault.READS_UNORDERED.active()) {
       gatherQuery(asked);
     } else {
       groupOf(asked)

@@ -46,6 +46,7 @@ public final class DiskReads {
   private final int threads;
   private final Map<Lane, Pool> pools = new EnumMap<>(Lane.class);
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final LongAdder inlineQueries = new LongAdder();
   private final AtomicLong meanNanos = new AtomicLong();
   private final AtomicInteger largestBytes = new AtomicInteger(LANE_BYTES / 16);
 
@@ -200,6 +201,15 @@ public final class DiskReads {
     Pool pool = pools.get(lane);
     return new Usage(
         pool.total.sum(), pool.threads.getActiveCount(), pool.threads.getQueue().size());
+  }
+
+  /** A query has been answered without a lane. */
+  public void noteInlineQuery() {
+    inlineQueries.increment();
+  }
+
+  public long inlineQueries() {
+    return inlineQueries.sum();
   }
 
   /** Tells {@code listener} of all reads until the result is run. */

@@ -11,6 +11,11 @@ import java.util.function.BiConsumer;
 public record ReadPoolMetrics(DiskReads disk) {
   public void register(PrometheusRegistry registry) {
     CounterWithCallback.builder()
+        .name("raftwood_storage_inline_reads_total")
+        .help("Queries that were answered without the read pool.")
+        .callback(out -> out.call((double) disk.inlineQueries()))
+        .register(registry);
+    CounterWithCallback.builder()
         .name("raftwood_storage_cold_reads_total")
         .help("Tasks that missed the caches and were handed to the read pool, by lane.")
         .labelNames("lane")

@@ -36,7 +36,7 @@ final class ColdQueries {
   /** What {@code query} returns; empty if it would have to wait for the disk or for memory. */
   <T> Optional<T> tryRun(Supplier<T> query) {
     try {
-      return memory.tryRun(() -> disk.withoutWaiting(query));
+      return memory.tryRun(() -> inline(query));
     } catch (CacheMissException e) {
       return Optional.empty();
     }
@@ -51,7 +51,7 @@ final class ColdQueries {
     return memory.run(
         () -> {
           try {
-            return disk.withoutWaiting(query);
+            return inline(query);
           } catch (CacheMissException e) {
             Cold cold = new Cold(query, deadline, executor);
             cold.enqueue(Lane.SHORT);
@@ -65,7 +65,7 @@ final class ColdQueries {
   /** For a caller that bounds the memory itself, and takes the result on any thread. */
   <T> CompletableFuture<T> unmetered(Supplier<T> query) {
     try {
-      return CompletableFuture.completedFuture(disk.withoutWaiting(query));
+      return CompletableFuture.completedFuture(inline(query));
     } catch (CacheMissException e) {
       try {
         return CompletableFuture.supplyAsync(query, task -> disk.execute(Lane.LONG, task));
@@ -73,6 +73,12 @@ final class ColdQueries {
         return CompletableFuture.failedFuture(overloaded());
       }
     }
+  }
+
+  private <T> T inline(Supplier<T> query) {
+    T result = disk.withoutWaiting(query);
+    disk.noteInlineQuery();
+    return result;
   }
 
   /** Fails the queued queries whose deadline has passed. */
