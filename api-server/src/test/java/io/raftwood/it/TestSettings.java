@@ -11,7 +11,8 @@ package io.raftwood.it;
  *       {@code optimized} servers, {@code request-rounds}.
  *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
  *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
- *       compare-seconds}, {@code unread-seconds} of a watcher, {@code leader-kills}.
+ *       compare-seconds}, {@code unread-seconds} of a watcher, {@code leader-kills}, {@code
+ *       leader-silences}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
  *       backup-records}, {@code backup-entries}, {@code import-records}, {@code console-elements},
  *       {@code group-mib}, {@code group-value-kib}.

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -80,9 +79,12 @@ abstract class Attempts {
     return options.deadline();
   }
 
-  /** Whether an attempt at a silent node ends before its deadline, once another node leads. */
-  boolean followsNewLeader() {
-    return false;
+  /** After what time an attempt is given up if another node leads; empty if it is not. */
+  abstract Optional<Duration> followsNewLeaderAfter();
+
+  /** How long after the deadline the reply of a live leader is still awaited. */
+  Duration grace() {
+    return Duration.ZERO;
   }
 
   /** Whether the next attempt may ask {@code group}. */
@@ -238,6 +240,7 @@ abstract class Attempts {
   private void forward(String group, Optional<String> known) {
     // A hint from a reply is newer than the locator's reports.
     Optional<String> leader = known.or(() -> hint).or(() -> router.locator().leaderOf(group));
+    boolean hinted = known.isEmpty() && hint.isPresent();
     hint = Optional.empty();
     Optional<NodeAddress> address =
         leader
@@ -249,27 +252,26 @@ abstract class Attempts {
     }
     CompletableFuture<Replicated<Bytes>> sent =
         send(group, address.get(), Duration.ofMillis(deadline().remainingMillis()));
-    if (followsNewLeader()) {
-      failOnNewLeader(sent, group, leader.orElseThrow(), router.leaderSilence().toMillis());
-    }
+    followsNewLeaderAfter()
+        .map(patience -> Deadline.after(hinted ? router.leaderSilence() : patience))
+        .ifPresent(
+            from ->
+                router.pending().add(sent, () -> check(sent, group, leader.orElseThrow(), from)));
     onceDone(sent, () -> sent.whenComplete(this::forwarded));
   }
 
-  /**
-   * Fails {@code sent} once {@code asked} is no longer the leader; first checks in {@code millis}.
-   */
-  private void failOnNewLeader(CompletableFuture<?> sent, String group, String asked, long millis) {
-    Runnable check =
-        () -> {
-          Optional<String> leader = router.replicas().leaderOf(group, router.locator()::leaderOf);
-          if (leader.orElse(asked).equals(asked)) {
-            failOnNewLeader(sent, group, asked, LONGEST_PAUSE_MILLIS);
-          } else {
-            sent.completeExceptionally(unanswered(asked + " no longer leads " + group));
-          }
-        };
-    Future<?> alarm = router.timer().schedule(check, millis, TimeUnit.MILLISECONDS);
-    sent.whenComplete((reply, failure) -> alarm.cancel(false));
+  /** Fails {@code sent} if {@code asked} has a successor, or is silent during the grace. */
+  private void check(CompletableFuture<?> sent, String group, String asked, Deadline from) {
+    if (from.passed() && hasSuccessor(group, asked)) {
+      sent.completeExceptionally(unanswered(asked + " no longer leads " + group));
+    } else if (options.deadline().passed() && !router.locator().hears(asked)) {
+      sent.completeExceptionally(unanswered(asked + ": no response in time"));
+    }
+  }
+
+  private boolean hasSuccessor(String group, String asked) {
+    Optional<String> leader = router.replicas().leaderOf(group, router.locator()::leaderOf);
+    return !leader.orElse(asked).equals(asked);
   }
 
   /** Asks the node at {@code address}; fails with a {@link ReplicationException}. */
@@ -277,7 +279,7 @@ abstract class Attempts {
       String group, NodeAddress address, Duration timeout) {
     return router
         .forwarder()
-        .send(address, forwardRequest(group), timeout)
+        .send(address, forwardRequest(group), timeout, grace())
         .handle(
             (reply, failure) -> {
               if (failure != null) {

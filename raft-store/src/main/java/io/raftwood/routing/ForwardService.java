@@ -93,6 +93,7 @@ public final class ForwardService implements PeerService {
         : unsent.insist(reply);
   }
 
+  /** Each command gets the grace: it is the sender that decides how long it waits. */
   private static CompletableFuture<Bytes> write(
       RaftGroup replica, ForwardRequest.Write write, Deadline deadline) {
     if (write.merged() && replica.fillsTurn(write.command())) {
@@ -100,7 +101,7 @@ public final class ForwardService implements PeerService {
       return CompletableFuture.completedFuture(ForwardReply.encode(ForwardRequest.Write.DECLINED));
     }
     return replica
-        .propose(write.command(), deadline)
+        .propose(write.command(), deadline, WriteAttempts.APPLY_GRACE)
         .thenApply(
             done ->
                 new ForwardReply.Result(done.result(), done.index(), ReadConsistency.LINEARIZABLE))

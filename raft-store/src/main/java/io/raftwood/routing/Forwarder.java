@@ -79,7 +79,8 @@ final class Forwarder {
       String group,
       int slotEpoch,
       Optional<ReadConsistency> consistency,
-      int patience) {}
+      int patience,
+      Duration grace) {}
 
   /** A request that waits for its reply. */
   private record Asked(
@@ -92,18 +93,21 @@ final class Forwarder {
   /**
    * Sends to the node at {@code address}. The future fails with the node's failure, with a {@link
    * io.raftwood.peer.PeerException}, or with a {@link io.raftwood.bytes.MalformedBytesException}.
+   *
+   * @param grace how much longer than {@code timeout} to wait for the reply
    */
   CompletableFuture<ForwardReply.Result> send(
-      NodeAddress address, ForwardRequest request, Duration timeout) {
+      NodeAddress address, ForwardRequest request, Duration timeout, Duration grace) {
     if (!travelsWithOthers(request)) {
-      return sendAlone(address, request, timeout);
+      return sendAlone(address, request, timeout.plus(grace));
     }
     if (!(request instanceof ForwardRequest.Read read) || !rules.allows(Feature.CACHED_QUERIES)) {
-      return enqueue(address, request, timeout);
+      return enqueue(address, request, timeout, grace);
     }
     // A query that waits for the disk would hold up its lane, so it is declined and sent alone.
     Deadline deadline = Deadline.after(timeout);
-    return enqueue(address, with(read, IfCached.wrap(read.query()), read.timeLeftMillis()), timeout)
+    return enqueue(
+            address, with(read, IfCached.wrap(read.query()), read.timeLeftMillis()), timeout, grace)
         .thenCompose(
             reply -> {
               if (!reply.result().equals(IfCached.MISSED)) {
@@ -119,7 +123,7 @@ final class Forwarder {
   }
 
   private CompletableFuture<ForwardReply.Result> enqueue(
-      NodeAddress address, ForwardRequest request, Duration timeout) {
+      NodeAddress address, ForwardRequest request, Duration timeout, Duration grace) {
     Optional<ReadConsistency> consistency =
         request instanceof ForwardRequest.Read read
             ? Optional.of(read.consistency())
@@ -128,7 +132,8 @@ final class Forwarder {
     Asked asked = new Asked(request, Deadline.after(timeout), new CompletableFuture<>());
     lanes
         .computeIfAbsent(
-            new Destination(address, request.group(), request.slotEpoch(), consistency, patience),
+            new Destination(
+                address, request.group(), request.slotEpoch(), consistency, patience, grace),
             Lane::new)
         .add(asked);
     return asked.reply();
@@ -246,7 +251,7 @@ final class Forwarder {
       }
       long left = Math.max(1, together.get(0).deadline().remainingMillis());
       long sentNanos = delay.now();
-      sendAlone(destination.address(), bundle(together, left), Duration.ofMillis(left))
+      sendAlone(destination.address(), bundle(together, left), destination.grace().plusMillis(left))
           .whenComplete(
               (result, failure) -> {
                 // Send the queued requests before completing the replies.
@@ -304,7 +309,7 @@ final class Forwarder {
 
     private void sendAgain(List<Asked> together) {
       long left = Math.max(1, together.get(0).deadline().remainingMillis());
-      sendAlone(destination.address(), bundle(together, left), Duration.ofMillis(left))
+      sendAlone(destination.address(), bundle(together, left), destination.grace().plusMillis(left))
           .whenComplete((result, failure) -> settle(together, result, failure));
     }
 

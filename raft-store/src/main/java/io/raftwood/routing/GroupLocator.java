@@ -46,6 +46,11 @@ public interface GroupLocator {
   /** The leader of {@code group} as reported by other nodes. */
   Optional<String> leaderOf(String group);
 
+  /** Whether {@code node} has reported lately. */
+  default boolean hears(String node) {
+    return false;
+  }
+
   /** The nodes that should host {@code group}, in preference order. */
   List<String> hostsOf(String group);
 

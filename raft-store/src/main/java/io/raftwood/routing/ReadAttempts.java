@@ -75,6 +75,12 @@ final class ReadAttempts extends Attempts {
     return fallsBack && staleAtNanos - last.nanoTime() < 0 ? new Deadline(staleAtNanos) : last;
   }
 
+  /** At once: a late {@code XREAD $} would skip what the new leader has taken meanwhile. */
+  @Override
+  Optional<Duration> followsNewLeaderAfter() {
+    return Optional.of(Duration.ZERO);
+  }
+
   @Override
   Replicated<Bytes> reply(ForwardReply.Result reply) {
     if (isOutdated(reply.consistency())) {

@@ -79,7 +79,8 @@ record ReplicaRead(
             .send(
                 address.get(),
                 new ForwardRequest.Read(group, timeLeft, consistency(), query),
-                Duration.ofMillis(timeLeft))
+                Duration.ofMillis(timeLeft),
+                Duration.ZERO)
             .thenApply(router.arrived()::admit);
     return sent.isDone()
         ? sent.handle(this::reply)

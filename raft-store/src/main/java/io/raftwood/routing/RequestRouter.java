@@ -44,6 +44,7 @@ public final class RequestRouter implements GroupClient, Transactions {
   private final LocalReplicas replicas;
   private final RequestRules rules;
   private final Forwarder forwarder;
+  private final PendingForwards pending;
   private final LargeCommands largeCommands;
   private final ReceivedResponseBudget arrived = new ReceivedResponseBudget();
   private final ScheduledExecutorService timer;
@@ -73,6 +74,7 @@ public final class RequestRouter implements GroupClient, Transactions {
             System::nanoTime,
             (nanos, task) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS));
     this.largeCommands = new LargeCommands(timer);
+    this.pending = new PendingForwards(timer);
     this.timer = timer;
     this.staleAfterNanos = staleAfter.toNanos();
     this.leaderSilence = leaderSilence;
@@ -245,6 +247,10 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   RequestRules rules() {
     return rules;
+  }
+
+  PendingForwards pending() {
+    return pending;
   }
 
   Forwarder forwarder() {

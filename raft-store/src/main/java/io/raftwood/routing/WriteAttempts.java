@@ -30,7 +30,7 @@ final class WriteAttempts extends Attempts {
    * Redis clients, whose writes have retry keys, expect the reply of a script however long it runs.
    * The bound is for an apply thread that hangs.
    */
-  private static final Duration APPLY_GRACE = Duration.ofMinutes(1);
+  static final Duration APPLY_GRACE = Duration.ofMinutes(1);
 
   private final Command command;
   private final boolean hasRetryKeys;
@@ -68,8 +68,7 @@ final class WriteAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .propose(
-            command.routedBy(slotEpoch()), deadline(), hasRetryKeys ? APPLY_GRACE : Duration.ZERO)
+        .propose(command.routedBy(slotEpoch()), deadline(), grace())
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 
@@ -96,8 +95,13 @@ final class WriteAttempts extends Attempts {
    * The client did not ask for these retries, so they must not fail a write that is merely slow.
    */
   @Override
-  boolean followsNewLeader() {
-    return hasRetryKeys;
+  Optional<Duration> followsNewLeaderAfter() {
+    return hasRetryKeys ? Optional.of(router.leaderSilence()) : Optional.empty();
+  }
+
+  @Override
+  Duration grace() {
+    return hasRetryKeys ? APPLY_GRACE : Duration.ZERO;
   }
 
   @Override

@@ -35,6 +35,7 @@ final class FakeGroup implements RaftGroup {
   /** The commands proposed so far. */
   final List<Command> proposed = new CopyOnWriteArrayList<>();
 
+  volatile Duration lastGrace = Duration.ZERO;
   volatile boolean leads = true;
   volatile boolean overloaded;
   volatile boolean expensive;
@@ -69,6 +70,7 @@ final class FakeGroup implements RaftGroup {
 
   @Override
   public CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace) {
+    lastGrace = grace;
     proposed.add(command);
     deadlines.add(deadline);
     return onPropose.apply(proposed.size());

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** Other nodes, and what this one ("self") knows of them. A node that never answers times out. */
@@ -33,6 +34,10 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   /** From 1 on, the upper half of the slots belongs to {@code data-1}. */
   volatile int slotEpoch;
 
+  /** How often {@link #hears} was asked. */
+  final AtomicInteger listened = new AtomicInteger();
+
+  volatile boolean heard;
   volatile int ruleEpoch;
   volatile boolean ruleChanging;
   volatile Optional<String> leader = Optional.empty();
@@ -118,6 +123,12 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   @Override
   public Optional<String> leaderOf(String name) {
     return leader;
+  }
+
+  @Override
+  public boolean hears(String node) {
+    listened.incrementAndGet();
+    return heard;
   }
 
   @Override

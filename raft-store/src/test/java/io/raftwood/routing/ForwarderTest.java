@@ -265,13 +265,17 @@ class ForwarderTest {
 
   private CompletableFuture<ForwardReply.Result> write(String command, Optional<Bytes> key) {
     Command sending = new Command(1, key, Bytes.utf8(command));
-    return forwarder.send(LEADER, new ForwardRequest.Write("data-0", 1000, sending), PATIENCE);
+    return forwarder.send(
+        LEADER, new ForwardRequest.Write("data-0", 1000, sending), PATIENCE, Duration.ZERO);
   }
 
   private CompletableFuture<ForwardReply.Result> read(int family) {
     Query query = new Query(family, Bytes.utf8("query"));
     return forwarder.send(
-        LEADER, new ForwardRequest.Read("data-0", 1000, ReadConsistency.LEASE, query), PATIENCE);
+        LEADER,
+        new ForwardRequest.Read("data-0", 1000, ReadConsistency.LEASE, query),
+        PATIENCE,
+        Duration.ZERO);
   }
 
   private void reply(int message, Bytes result) {

@@ -70,6 +70,11 @@ public final class DirectoryLocator implements GroupLocator {
   }
 
   @Override
+  public boolean hears(String node) {
+    return board.mayBeUp(node);
+  }
+
+  @Override
   public List<String> hostsOf(String group) {
     List<String> hosts = new ArrayList<>();
     cluster

@@ -30,6 +30,9 @@ import java.util.concurrent.RejectedExecutionException;
 public final class BoltTransport implements PeerTransport {
   private static final long REDIAL_NANOS = 200_000_000L;
 
+  /** However long a call may take, a dead host does not hold a dialing thread for longer. */
+  private static final int DIAL_MILLIS_MAX = 10_000;
+
   private final NodeAddress self;
   private final PeerServices services;
   private final PeerClient client = new PeerClient();
@@ -129,7 +132,7 @@ public final class BoltTransport implements PeerTransport {
     /** Waits until there is a connection, or there certainly is none. */
     boolean connect() {
       try {
-        client.connect(address.toString(), millisLeft());
+        client.connect(address.toString(), Math.min(DIAL_MILLIS_MAX, millisLeft()));
         refused.remove(address);
         return true;
       } catch (RemotingException e) {

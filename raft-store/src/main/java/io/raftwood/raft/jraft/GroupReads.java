@@ -248,6 +248,9 @@ final class GroupReads {
 
   /** Fails reads whose deadline has passed. Called now and then. */
   void tick() {
+    node.knownLeader()
+        .filter(peer -> !peer.isEmpty())
+        .ifPresent(peer -> readIndexes.follow(peer.toString()));
     readIndexes.tick();
     queries.tick();
     time.tick();

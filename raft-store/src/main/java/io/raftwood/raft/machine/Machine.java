@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public interface Machine {
   /**
-   * The tag of this family in log entries, 1..252; never reused ({@code docs/internals/formats}).
+   * The tag of this family in log entries, 1..251; never reused ({@code docs/internals/formats}).
    */
   int family();
 

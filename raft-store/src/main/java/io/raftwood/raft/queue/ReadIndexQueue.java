@@ -21,6 +21,7 @@ public final class ReadIndexQueue {
 
   private List<Waiter> waiting = new ArrayList<>();
   private Round round;
+  private String leader = "";
   private boolean closed;
 
   /**
@@ -77,6 +78,18 @@ public final class ReadIndexQueue {
       }
     }
     fail(left, "stopped");
+  }
+
+  /** Begins the round in flight anew if the leader has changed: a dead one never replies. */
+  public void follow(String present) {
+    synchronized (this) {
+      if (round != null && !leader.isEmpty() && !leader.equals(present)) {
+        waiting.addAll(0, round.waiters);
+        round = null;
+      }
+      leader = present;
+    }
+    startDelayed();
   }
 
   /** Fails reads whose deadline has passed and gives up a lost round. Called now and then. */

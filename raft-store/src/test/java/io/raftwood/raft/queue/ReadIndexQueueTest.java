@@ -65,6 +65,21 @@ class ReadIndexQueueTest {
   }
 
   @Test
+  void readsDoNotWaitForTheRoundOfAFormerLeader() {
+    queue.follow("n1");
+    CompletableFuture<Void> first = queue.join(LATER);
+    CompletableFuture<Void> second = queue.join(LATER);
+    queue.follow("n1");
+    assertThat(rounds).hasSize(1);
+    queue.follow("n2");
+    rounds.get(0).complete(null);
+    assertThat(second).isNotDone();
+    rounds.get(1).complete(null);
+    assertThat(first).isCompleted();
+    assertThat(second).isCompleted();
+  }
+
+  @Test
   void aLostRoundIsGivenUpAndItsLateAnswerServesNobody() {
     CompletableFuture<Void> lost = queue.join(LATER);
     CompletableFuture<Void> next = queue.join(LATER);
