@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
@@ -16,11 +17,13 @@ import org.rocksdb.Slice;
 import org.rocksdb.TableProperties;
 
 /**
- * The disk space that deleted rows still take in one database. RocksDB rewrites files when much is
- * added; a delete adds next to nothing, so after many of them it would leave everything as it is.
+ * The disk space that deleted and overwritten rows still take in one database. RocksDB rewrites
+ * files when much is added; a delete or a shorter value adds next to nothing, so after many of them
+ * it would leave everything as it is.
  *
  * <p>How much it is follows from a sample of the deleted rows, looked up in the files of now: what
- * RocksDB has rewritten meanwhile does not count. Thread-safe.
+ * RocksDB has rewritten meanwhile does not count. Overwritten rows show in a {@link TableSample}.
+ * Thread-safe.
  */
 final class DeletedSpace {
   private final RocksDB db;
@@ -29,7 +32,12 @@ final class DeletedSpace {
   private final DeletedBlobs deletedBlobs;
   private final Function<Boolean, ReclaimPass> passes;
   private KeySample sample = new KeySample();
+  private final TableSample tables;
   private long found = -1;
+
+  /** The blobs that were dead before {@link #deletedBlobs} began to count. */
+  private final AtomicLong earlierBlobs = new AtomicLong(-1);
+
   private final AtomicBoolean fullDemanded = new AtomicBoolean();
 
   /** Held during a step, and guards {@link #pass}. */
@@ -42,7 +50,9 @@ final class DeletedSpace {
     this.blobs = blobs;
     this.compactions = compactions;
     deletedBlobs = new DeletedBlobs(db);
-    passes = full -> new ReclaimPass(db, blobs, compactions, pieceBytes, full);
+    tables = new TableSample(db);
+    passes =
+        full -> new ReclaimPass(db, blobs, compactions, pieceBytes, full, tables.hasSurvivors());
   }
 
   /** The row under {@code key} is about to get {@code value}. */
@@ -61,7 +71,7 @@ final class DeletedSpace {
     }
   }
 
-  /** Bytes that could be freed, estimated. Reads indexes of files. */
+  /** Bytes that could be freed, estimated. Reads samples of the files. */
   long bytes() throws RocksDBException {
     List<Bytes> rows;
     double each;
@@ -74,17 +84,26 @@ final class DeletedSpace {
       rows = sample.keys();
       each = rows.isEmpty() ? 0 : (double) sample.count() / rows.size();
     }
+    long inTables =
+        Math.max(before + (long) (each * sizes(rows)), tables.deadBytes(blobs.tableBytes()));
+    return Math.min(inTables + inBlobs(), blobs.diskBytes());
+  }
+
+  private long inBlobs() throws RocksDBException {
+    long counted = deletedBlobs.bytes();
+    if (earlierBlobs.get() < 0) {
+      earlierBlobs.compareAndSet(-1, Math.max(0, BlobSample.deadBytes(db) - counted));
+    }
     // Deleted blobs become garbage that RocksDB counts: their sum would count them twice.
-    long inBlobs =
-        Math.max(blobs.garbageBytes(), Math.min(deletedBlobs.bytes(), blobs.blobBytes()));
-    return Math.min(before + (long) (each * sizes(rows)) + inBlobs, blobs.diskBytes());
+    return Math.max(
+        blobs.garbageBytes(), Math.min(earlierBlobs.get() + counted, blobs.blobBytes()));
   }
 
   /** Estimates deletes from before the start by assuming that those rows had the average size. */
   private long foundAtStart() throws RocksDBException {
     long rows = 0;
     long deleted = 0;
-    long bytes = blobs.blobBytes() - blobs.garbageBytes();
+    long bytes = 0;
     for (TableProperties file : db.getPropertiesOfAllTables().values()) {
       rows += file.getNumEntries() - file.getNumDeletions();
       deleted += file.getNumDeletions();
@@ -125,6 +144,7 @@ final class DeletedSpace {
       Reclaim result = pass.orElseThrow().step();
       if (result == Reclaim.DONE) {
         pass = Optional.empty();
+        tables.noteReclaim();
       }
       return result;
     }
@@ -150,6 +170,7 @@ final class DeletedSpace {
     sample = new KeySample();
     deletedBlobs.reset();
     found = 0;
+    earlierBlobs.set(0);
   }
 
   /** The next step begins anew, and collects all blob files that need it. */

@@ -24,6 +24,7 @@ final class ReclaimPass {
   private final Compactions compactions;
   private final long pieceBytesMin;
   private final boolean full;
+  private final boolean forced;
 
   /** Where the next piece begins; null before the first. */
   private byte[] next;
@@ -34,9 +35,18 @@ final class ReclaimPass {
   /** The sum of those shares. */
   private double collected;
 
-  /** Only a {@code full} reclaim has more than one round. */
+  /**
+   * Only a {@code full} reclaim has more than one round. A {@code forced} one rewrites all of the
+   * last level.
+   */
   ReclaimPass(
-      RocksDB db, BlobPolicy blobs, Compactions compactions, long pieceBytesMin, boolean full) {
+      RocksDB db,
+      BlobPolicy blobs,
+      Compactions compactions,
+      long pieceBytesMin,
+      boolean full,
+      boolean forced) {
+    this.forced = forced;
     this.db = db;
     this.blobs = blobs;
     this.compactions = compactions;
@@ -47,7 +57,7 @@ final class ReclaimPass {
   Reclaim step() throws RocksDBException {
     byte[] last = endOfPiece();
     // The last level has rows that the snapshot of DeletedBlobs has kept, and refers to blobs.
-    BlobPolicy.Compaction piece = () -> compactions.run(next, last, blobs.mayExist());
+    BlobPolicy.Compaction piece = () -> compactions.run(next, last, forced || blobs.mayExist());
     if (!(oldest > 0 ? blobs.collect(oldest, piece) : piece.run())) {
       return Reclaim.STOPPED;
     }

@@ -190,6 +190,25 @@ class BlobPolicyTest {
     assertThat(tablet.get(key(8))).contains(value(8, MIB));
   }
 
+  @ParameterizedTest
+  @CsvSource({"100", "1048576"})
+  void blobsThatWereOverwrittenBeforeAStartAreFoundToo(int newSize) {
+    openWithBlobs();
+    StorageBatch batch = tablet.newBatch();
+    for (int number = 0; number < 6; number++) {
+      // Repetitions, so that the live blobs are compressed.
+      ByteWriter repeating = new ByteWriter().u64(0).u64(number).raw(Bytes.wrap(new byte[30]));
+      batch.put(key(number), repeating.raw(value(number, newSize - 46)).toBytes());
+    }
+    tablet.commit(batch);
+    close();
+    open(MIB, true);
+
+    assertThat(tablet.uselessBytes()).isBetween(5L * MIB, 7L * MIB);
+    tablet.freeUseless();
+    assertThat(tablet.figures().diskBytes()).isLessThan(4L * MIB + 6L * newSize);
+  }
+
   @Test
   void aCheckpointWithBlobFilesIsInstalled() throws IOException {
     openWithBlobs();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.Tablet;
 import java.nio.file.Path;
 import java.util.Random;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What deletes leave in a tablet's files, found and freed. */
 class DeletedSpaceTest {
@@ -82,6 +85,53 @@ class DeletedSpaceTest {
     assertThat(tablet.uselessBytes()).isGreaterThan(2 * MIB);
     tablet.freeUseless();
     assertThat(tablet.figures().diskBytes()).isLessThan(3 * MIB);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000, 3000, false", "2000, 3000, true", "20000, 300, true", "6, 1000000, true"})
+  void shortenedValuesAmongOtherRows(int count, int size, boolean restart) {
+    put(0, count, size);
+    put(100_000, 20_000, 100);
+    tablet.freeUseless();
+    assertThat(tablet.uselessBytes()).isZero();
+    put(0, count, 4);
+    tablet.flush();
+    if (restart) {
+      close();
+      open();
+    }
+
+    assertThat(tablet.uselessBytes()).isBetween(5 * MIB, 7 * MIB);
+    tablet.freeUseless();
+
+    assertThat(tablet.uselessBytes()).isZero();
+    assertThat(tablet.figures().diskBytes()).isLessThan(3 * MIB);
+  }
+
+  @Test
+  void valuesThatGrowLeaveNothingToFree() {
+    put(0, 2000, 4);
+    tablet.freeUseless();
+    put(0, 2000, 3000);
+    tablet.flush();
+
+    assertThat(tablet.uselessBytes()).isZero();
+  }
+
+  @Test
+  void whatASnapshotKeepsCountsOnceItIsClosed() {
+    put(0, 2000, 3000);
+    tablet.freeUseless();
+    try (StorageSnapshot held = tablet.snapshot()) {
+      put(0, 2000, 4);
+      tablet.freeUseless();
+
+      assertThat(tablet.uselessBytes()).isZero();
+      assertThat(held.get(key(0)).orElseThrow().length()).isEqualTo(3000);
+    }
+    assertThat(tablet.uselessBytes()).isGreaterThan(5 * MIB);
+    tablet.freeUseless();
+    assertThat(tablet.figures().diskBytes()).isLessThan(MIB);
   }
 
   /** A piece is 1 MiB here. */
