@@ -53,9 +53,6 @@ final class CommittedRows {
   /** Whether a large commit is bypassing the buffer; RocksDB has all earlier ones. */
   private volatile boolean passing;
 
-  /** The memo of the current state; replaced at each commit. */
-  private volatile ReadMemo memo = new ReadMemo();
-
   /**
    * Counts the writes to RocksDB, for the {@link RangeCache}; guarded by the lock of commits. While
    * rows are leaving, a walk may find them in RocksDB or not: they are laid over it either way.
@@ -119,22 +116,9 @@ final class CommittedRows {
     cache.prefetch(unwritten.prefetch(keys));
   }
 
-  /**
-   * Whether there was no commit since {@code stamp}, which {@link #write()} gave; {@code false} for
-   * 0.
-   */
-  boolean isUnchangedSince(long stamp) {
-    return commits.validate(stamp);
-  }
-
   /** The ranges in which RocksDB has only tombstones. */
   Gaps gaps() {
     return gaps;
-  }
-
-  /** What snapshots of the present state have read. */
-  ReadMemo memo() {
-    return memo;
   }
 
   /** Makes the changes visible, all at once; one thread at a time. */
@@ -149,7 +133,6 @@ final class CommittedRows {
     try {
       changes.forEach(unwritten::change);
     } finally {
-      memo = new ReadMemo();
       commits.unlockWrite(stamp);
     }
     if (unwritten.isDue()) {
@@ -176,7 +159,6 @@ final class CommittedRows {
       try {
         write(changes, bytes);
       } finally {
-        memo = new ReadMemo();
         writes++;
         commits.unlockWrite(stamp);
         passing = false;
@@ -204,17 +186,14 @@ final class CommittedRows {
     }
   }
 
-  /**
-   * Writes all buffered commits to RocksDB.
-   *
-   * @return the stamp of a moment when RocksDB had all; 0 if there were more meanwhile
-   */
-  long write() throws RocksDBException {
+  /** Writes all buffered commits to RocksDB. */
+  void write() throws RocksDBException {
     long reading = readLock();
-    if (unwritten.changes() == 0 && leaving == none) {
-      return commits.tryConvertToOptimisticRead(reading);
-    }
+    boolean written = unwritten.changes() == 0 && leaving == none;
     commits.unlockRead(reading);
+    if (written) {
+      return;
+    }
     avoidWriteStall();
     synchronized (writing) {
       if (leaving != none) {
@@ -226,7 +205,7 @@ final class CommittedRows {
       leaving.leave();
       unwritten = new UnwrittenRows(shared.unwritten());
       commits.unlockWrite(stamp);
-      return writeLeaving();
+      writeLeaving();
     }
   }
 
@@ -246,17 +225,15 @@ final class CommittedRows {
     }
   }
 
-  private long writeLeaving() throws RocksDBException {
+  private void writeLeaving() throws RocksDBException {
     UnwrittenRows written = leaving;
     write(written, written.bytes());
     // Readers of these rows must fail validation: another tablet will reuse their memory.
     long stamp = commits.writeLock();
     leaving = none;
     writes++;
-    boolean complete = unwritten.changes() == 0;
-    long now = commits.tryConvertToOptimisticRead(stamp);
+    commits.unlockWrite(stamp);
     written.release();
-    return complete ? now : 0;
   }
 
   /** Writes the buffer to RocksDB if it may hold a row in {@code range}. */

@@ -23,27 +23,23 @@ final class RocksDbSnapshot implements StorageSnapshot {
   private final Scans scans;
   private final Moment moment;
   private final Gaps.Stamp stamp;
-  private final ReadMemo memo;
 
   /**
    * Takes over {@code moment}.
    *
    * @param stamp of the tablet's gaps before that moment
-   * @param memo shared with nobody who sees another state
    */
-  RocksDbSnapshot(Scans scans, Moment moment, Gaps.Stamp stamp, ReadMemo memo) {
+  RocksDbSnapshot(Scans scans, Moment moment, Gaps.Stamp stamp) {
     this.scans = scans;
     this.moment = moment;
     this.stamp = stamp;
-    this.memo = memo;
   }
 
   @Override
   public Optional<Bytes> get(Bytes key) {
     gate.enter();
     try {
-      Optional<Optional<Bytes>> known = memo.find(key);
-      return known.isPresent() ? known.get() : read(key);
+      return read(key);
     } catch (RocksDBException e) {
       throw new StorageException("cannot read from a snapshot", e);
     } finally {
@@ -53,9 +49,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
 
   private Optional<Bytes> read(Bytes key) throws RocksDBException {
     try {
-      Optional<Bytes> found = StoredValues.getSmall(scans.db(), moment.options(), key);
-      memo.keep(key, found);
-      return found;
+      return StoredValues.getSmall(scans.db(), moment.options(), key);
     } catch (StoredValues.LargeValueException large) {
       return large.read(scans.db(), moment.options(), key);
     }

@@ -131,13 +131,9 @@ final class RocksDbTablet implements Tablet {
   public StorageSnapshot snapshot() {
     return open(
         () -> {
-          long written = rows.write();
-          ReadMemo present = rows.memo();
+          rows.write();
           Gaps.Stamp stamp = scans.gaps().stamp();
-          Moment moment = new Moment(db, shared.reading());
-          // After another commit, and perhaps another write, it may be of either state.
-          ReadMemo known = rows.isUnchangedSince(written) ? present : ReadMemo.NONE;
-          return new RocksDbSnapshot(scans, moment, stamp, known);
+          return new RocksDbSnapshot(scans, new Moment(db, shared.reading()), stamp);
         });
   }
 
