@@ -24,6 +24,7 @@ import io.raftwood.server.cache.CacheMetrics;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskMetrics;
 import io.raftwood.server.disk.ReadPoolMetrics;
+import io.raftwood.server.disk.StorageMetrics;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.member.FirstUser;
 import io.raftwood.server.member.NodeMembership;
@@ -71,6 +72,7 @@ record AdminAssembly(
     new ReplicaMetrics(replicas).register(registry);
     new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);
     new DurationMetrics(replicas).register(registry);
+    new StorageMetrics(node.tablets.disk()).register(registry);
     new ReadPoolMetrics(node.tablets.disk()).register(registry);
     DiskMetrics.register(node.disk, replicas, registry);
     node.machines.trees().register(registry, replicas);

@@ -38,15 +38,17 @@ public final class DurationMetrics {
           HistogramSnapshot.Builder all = HistogramSnapshot.builder().name(name).help(help);
           replicas
               .replicas()
-              .forEach(group -> all.dataPoint(point(group.group(), of.apply(group))));
+              .forEach(
+                  group ->
+                      all.dataPoint(point(Labels.of("group", group.group()), of.apply(group))));
           return all.build();
         };
     registry.register(collector);
   }
 
-  private static HistogramDataPointSnapshot point(String group, Durations durations) {
+  public static HistogramDataPointSnapshot point(Labels labels, Durations durations) {
     return HistogramDataPointSnapshot.builder()
-        .labels(Labels.of("group", group))
+        .labels(labels)
         .classicHistogramBuckets(
             ClassicHistogramBuckets.of(Durations.boundsSeconds(), durations.counts()))
         .sum(durations.sumSeconds())

@@ -1,6 +1,7 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.memory.MemoryPlan;
+import io.raftwood.storage.CacheCounter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,7 +58,9 @@ public final class InnerRowCache {
 
   /** The inner node of that number, if it is known in the tree at {@code place}. */
   Optional<InnerRow> find(TreeHandle place, long node) {
-    return Optional.ofNullable(of(place).rows.get(node));
+    InnerRow row = of(place).rows.get(node);
+    CacheCounter.TREE.count(row != null);
+    return Optional.ofNullable(row);
   }
 
   /** Keeps an inner node that had to be read, at the same position as {@code place}. */

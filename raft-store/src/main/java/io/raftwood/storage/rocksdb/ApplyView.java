@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryPlan;
+import io.raftwood.storage.CacheCounter;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageCursor;
@@ -75,6 +76,7 @@ final class ApplyView implements StorageView {
 
   private Optional<Bytes> scriptRow(Bytes key) {
     Bytes kept = caches.scripts().get(owner, key);
+    CacheCounter.SCRIPT.count(kept != null);
     if (kept != null) {
       return Optional.of(kept);
     }

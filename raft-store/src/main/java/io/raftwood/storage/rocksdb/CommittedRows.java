@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.CacheCounter;
 import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.DiskReads;
@@ -100,6 +101,7 @@ final class CommittedRows {
         commits.unlockRead(reading);
       }
     }
+    CacheCounter.UNWRITTEN.count(found != UNBUFFERED);
     return found == UNBUFFERED ? cache.get(owner, key, this::stored) : found;
   }
 

@@ -3,6 +3,7 @@ package io.raftwood.storage.rocksdb;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryPlan;
+import io.raftwood.storage.CacheCounter;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.nio.ByteBuffer;
@@ -125,6 +126,7 @@ final class RangeCache {
                 () ->
                     Optional.ofNullable(ranges.get(walk))
                         .flatMap(rows -> replay(rows, walk, least, unwritten)));
+    CacheCounter.RANGE.count(kept.isPresent());
     if (kept.isPresent()) {
       return kept.get();
     }

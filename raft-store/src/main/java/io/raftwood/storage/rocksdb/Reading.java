@@ -44,7 +44,12 @@ record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) impleme
 
   void end(RocksDB db, long beganNanos) {
     long nanos = System.nanoTime() - beganNanos;
-    int reads = nanos < FILE_READ_NANOS_MIN ? 0 : ThreadCounters.current(db).takeFileReads();
+    if (nanos < FILE_READ_NANOS_MIN) {
+      return;
+    }
+    ThreadCounters counters = ThreadCounters.current(db);
+    int reads = counters.takeFileReads();
+    counters.countBlocks(reads > 0);
     if (reads > 0) {
       disk.noteReads(reads, nanos);
     }

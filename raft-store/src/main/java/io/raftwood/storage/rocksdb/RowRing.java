@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.CacheCounter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -78,9 +79,11 @@ final class RowRing {
     if (at != NOWHERE) {
       Optional<Bytes> kept = PackedRow.value(piece(at), offset(at) + ROW_AT, key);
       if (lock.validate(untouched)) {
+        CacheCounter.ROW.count(true);
         return kept;
       }
     }
+    CacheCounter.ROW.count(false);
     Optional<Bytes> found = source.read(key);
     long writing = untouched == 0 ? 0 : lock.tryConvertToWriteLock(untouched);
     if (writing != 0) {

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.storage.CacheCounter;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
@@ -11,6 +12,8 @@ final class ThreadCounters {
   private final PerfContext context;
   private long tombstones;
   private long fileReads;
+  private long blockHits;
+  private long blockMisses;
 
   private ThreadCounters(RocksDB db) {
     db.setPerfLevel(PerfLevel.ENABLE_COUNT);
@@ -32,6 +35,18 @@ final class ThreadCounters {
     long before = tombstones;
     tombstones = context.getInternalDeleteSkippedCount();
     return tombstones - before;
+  }
+
+  /** Adds the lookups in the block cache since the last call to its {@link CacheCounter}. */
+  void countBlocks(boolean missed) {
+    long before = blockHits;
+    blockHits = context.getBlockCacheHitCount();
+    CacheCounter.BLOCK.count(true, blockHits - before);
+    if (missed) {
+      before = blockMisses;
+      blockMisses = context.getBlockReadCount();
+      CacheCounter.BLOCK.count(false, blockMisses - before);
+    }
   }
 
   /** The blocks and blobs that were read from files since the last call. */

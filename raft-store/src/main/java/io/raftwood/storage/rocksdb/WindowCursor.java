@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.CacheCounter;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -141,6 +142,7 @@ final class WindowCursor implements StorageCursor {
 
   @Override
   public void close() {
+    CacheCounter.WINDOW.count(stored == null);
     try (StorageCursor closing = stored) {
       boolean ahead = window != null && recorded != null && keeper.allowsReadAhead().getAsBoolean();
       for (int left = ahead ? READ_AHEAD : 0; left > 0 && recorded != null; left--) {
