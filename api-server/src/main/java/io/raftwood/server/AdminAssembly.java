@@ -127,6 +127,7 @@ record AdminAssembly(
   private HashCheck hashCheck() {
     return new HashCheck(
         node.cluster,
+        node.cache::isTurnedOff,
         (group, id, deadline) ->
             router
                 .write(group, new KernelCommand.Barrier(id).toCommand(), unattended(deadline))

@@ -4,6 +4,7 @@ import io.raftwood.admin.Alarm;
 import io.raftwood.admin.CacheAdmin;
 import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cluster.CacheGroup;
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.cache.CacheEpochs;
 import io.raftwood.membership.cache.CacheOutage;
@@ -143,6 +144,11 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
   /** Whether there should be a cache by now: it is enabled here, and has had its time to begin. */
   public boolean expected() {
     return config.cache().enabled() && patience.isPresent() && !awaited();
+  }
+
+  /** Whether {@code group} is a cache that was disabled. One that has run stays in the map. */
+  public boolean isTurnedOff(String group) {
+    return CacheRoster.names(group) && !config.cache().enabled() && leader().isEmpty();
   }
 
   /** Whether this node may hold a replica of the cache. */

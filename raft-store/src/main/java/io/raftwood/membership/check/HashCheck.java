@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ public final class HashCheck {
   private static final Duration RESUME_WITHIN = Duration.ofSeconds(10);
 
   private final ClusterDirectory directory;
+  private final Predicate<String> turnedOff;
   private final BarrierPort barriers;
   private final PeerTransport transport;
   private final ScheduledExecutorService scheduler;
@@ -64,15 +66,18 @@ public final class HashCheck {
   /**
    * Checks the cluster of {@code directory}.
    *
+   * @param turnedOff whether a group of the map is not meant to run, and so is left out
    * @param ids barrier ids, each different from all others of all nodes: random ones
    */
   public HashCheck(
       ClusterDirectory directory,
+      Predicate<String> turnedOff,
       BarrierPort barriers,
       PeerTransport transport,
       ScheduledExecutorService scheduler,
       LongSupplier ids) {
     this.directory = directory;
+    this.turnedOff = turnedOff;
     this.barriers = barriers;
     this.transport = transport;
     this.scheduler = scheduler;
@@ -101,6 +106,9 @@ public final class HashCheck {
     CompletableFuture<List<GroupCheck>> all = CompletableFuture.completedFuture(List.of());
     CompletableFuture<List<GroupCheck>> firstFailure = new CompletableFuture<>();
     for (GroupRecord group : map.get().begunGroups()) {
+      if (turnedOff.test(group.name())) {
+        continue;
+      }
       // All at once: one slow replica must not use up the other groups' time.
       CompletableFuture<GroupCheck> one = check(map.get(), group, run, 1);
       var unused =

@@ -42,8 +42,15 @@ class HashCheckTest {
   private final Map<NodeAddress, Map<String, FakeReplica>> nodes = new HashMap<>();
   private final Map<NodeAddress, Integer> skips = new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong();
+  private final List<String> turnedOff = new ArrayList<>();
   private final HashCheck check =
-      new HashCheck(directory, this::barrier, transport(), scheduler, ids::incrementAndGet);
+      new HashCheck(
+          directory,
+          turnedOff::contains,
+          this::barrier,
+          transport(),
+          scheduler,
+          ids::incrementAndGet);
 
   HashCheckTest() {
     directory.offer(MAP);
@@ -69,6 +76,12 @@ class HashCheckTest {
             new ReplicaHash("n1", Optional.of("aa"), 7, ""),
             new ReplicaHash("n2", Optional.of("aa"), 7, ""),
             new ReplicaHash("n3", Optional.of("aa"), 7, ""));
+  }
+
+  @Test
+  void aGroupThatIsTurnedOffIsLeftOut() throws Exception {
+    turnedOff.add("data-0");
+    assertThat(run()).extracting(GroupCheck::group).containsExactly("meta");
   }
 
   @Test
@@ -115,6 +128,7 @@ class HashCheckTest {
     HashCheck without =
         new HashCheck(
             directory,
+            turnedOff::contains,
             (group, id, deadline) ->
                 CompletableFuture.failedFuture(new GroupUnavailableException("no leader")),
             transport(),
