@@ -117,7 +117,13 @@ final class NodeReplication implements AutoCloseable {
     membership = new NodeMembership(runtime, data, wishes, cluster, board, replicas, exits);
     levels =
         new NodeLevels(
-            runtime, data, cluster, replicas, exits, () -> membership.meta().users().confirmed());
+            runtime,
+            data,
+            cluster,
+            replicas,
+            exits,
+            config.cluster().levelRaiseDelay(),
+            () -> membership.meta().users().confirmed());
     membership.serve(levels.newcomers());
     membership.alsoTick(levels::tick);
     membership.alsoTick(lag::tick);

@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +88,7 @@ class RaftwoodMainTest {
   @Test
   void versionIsOneLine() {
     assertThat(CliRun.of("version").out()).startsWith("raftwood ").hasLineCount(1);
+    assertThat(CliRun.of("version", "--feature-level").out()).isEqualTo(FeatureLevel.NEWEST + "\n");
     assertThat(CliRun.of("--version").out()).isEqualTo(CliRun.of("version").out());
   }
 

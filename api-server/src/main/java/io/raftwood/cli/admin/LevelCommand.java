@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
     footer = {"  raftwood admin level", "  raftwood admin level raise"})
 final class LevelCommand implements Callable<Integer> {
   private static final String HOW_TO_RAISE =
-      "'raftwood admin level raise' raises it; otherwise it is raised automatically a day after"
-          + " the last upgrade";
+      "'raftwood admin level raise' raises it; otherwise it is raised automatically after"
+          + " cluster.level-raise-delay";
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(500);
@@ -53,8 +53,8 @@ final class LevelCommand implements Callable<Integer> {
       mixinStandardHelpOptions = true,
       description = {
         "Raises the level, if every node's build supports the next one.",
-        "After that no node can be downgraded. Without this command the level is raised a day"
-            + " after the last node was upgraded."
+        "After that no node can be downgraded. Without this command the level is raised"
+            + " cluster.level-raise-delay (default: a day) after the last node was upgraded."
       },
       footer = {
         "",

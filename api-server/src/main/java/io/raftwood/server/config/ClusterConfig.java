@@ -1,12 +1,13 @@
 package io.raftwood.server.config;
 
 import io.raftwood.bytes.NameRule;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Settings of a new cluster: its name, initial nodes and data groups. */
+/** Settings of the cluster: how it is founded, and when its feature level rises. */
 public record ClusterConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 
@@ -45,6 +46,19 @@ public record ClusterConfig(SettingValues values) {
 
   public int dataGroups() {
     return values.get(DATA_GROUPS);
+  }
+
+  public static final Setting<Optional<Duration>> LEVEL_RAISE_DELAY =
+      SECTION.add(
+          "cluster.level-raise-delay",
+          SettingTypes.orNever(SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(365))),
+          "1d",
+          "Time from the last node's upgrade until the feature level is raised automatically,"
+              + " which ends the chance to roll back. Set it on all nodes: the value of the"
+              + " meta group's leader counts.");
+
+  public Optional<Duration> levelRaiseDelay() {
+    return values.get(LEVEL_RAISE_DELAY);
   }
 
   /** Checks that no name or address occurs twice. */

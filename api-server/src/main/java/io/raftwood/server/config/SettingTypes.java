@@ -86,6 +86,15 @@ final class SettingTypes {
         value -> value.compareTo(min) >= 0 && value.compareTo(max) <= 0);
   }
 
+  /** A value of {@code type}, or the word "never" for none. */
+  static <T> SettingType<Optional<T>> orNever(SettingType<T> type) {
+    return new Plain<>(
+        type.range() + ", or never",
+        text -> text.equalsIgnoreCase("never") ? Optional.empty() : Optional.of(type.parse(text)),
+        value -> value.map(type::format).orElse("never"),
+        value -> value.map(type::allows).orElse(true));
+  }
+
   /** One of an enum's constants: read in any case, printed in lower case. */
   static <E extends Enum<E>> SettingType<E> choice(Class<E> type) {
     List<String> names =

@@ -62,13 +62,14 @@ public final class NodeLevels {
       ClusterDirectory cluster,
       ReplicaHost replicas,
       NodeExits endings,
+      Optional<Duration> raiseDelay,
       BooleanSupplier current) {
     this.data = data;
     this.replicas = replicas;
     this.current = current;
     MemberLevels members = new MemberLevels(runtime.transport());
     newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
-    raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers);
+    raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers, raiseDelay);
     control = new LevelControl(cluster::map, members, this::level, this::beginning);
     KnownSince since =
         KnownSince.open(data.path(), data.current().starts(), System::currentTimeMillis);

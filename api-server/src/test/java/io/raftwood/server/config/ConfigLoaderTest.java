@@ -188,6 +188,7 @@ class ConfigLoaderTest {
         "storage.background-threads=65 | allowed: 1..64",
         "storage.flush-interval=2d | allowed: 1s..1d",
         "cluster.data-groups=65 | allowed: 1..64",
+        "cluster.level-raise-delay=0s | allowed: 1s..365d, or never",
         "cluster.name=a b | 1..64 characters A-Za-z0-9_.-, or empty",
         "cluster.initial-nodes=n1 | is not NAME=HTTP-HOST:PORT/RAFT-HOST:PORT",
         "cluster.initial-nodes=n2=h:1/h:2 | node.name: 'n1' is not in cluster.initial-nodes",
@@ -322,6 +323,13 @@ class ConfigLoaderTest {
   }
 
   @Test
+  void theLevelRisesAfterADayOrNever() {
+    assertThat(load().config().cluster().levelRaiseDelay()).contains(Duration.ofDays(1));
+    assertThat(load("cluster.level-raise-delay=never").config().cluster().levelRaiseDelay())
+        .isEmpty();
+  }
+
+  @Test
   void nodesAreReadFromAListOfMapsAndFromText() throws IOException {
     Path file =
         file(
@@ -358,6 +366,7 @@ class ConfigLoaderTest {
         load(
             "node.data-dir=/var/lib/it's mine",
             "cluster.initial-nodes=n1=127.0.0.1:8082/127.0.0.1:9082",
+            "cluster.level-raise-delay=never",
             "log.file=/tmp/x.log",
             "http.request-timeout=90s");
 

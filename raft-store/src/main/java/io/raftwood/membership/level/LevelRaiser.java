@@ -26,9 +26,6 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class LevelRaiser {
-  /** How long a cluster of newer builds can still go back to the older one. */
-  static final Duration REST = Duration.ofDays(1);
-
   private static final Logger LOG = LoggerFactory.getLogger(LevelRaiser.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -36,19 +33,27 @@ public final class LevelRaiser {
   private final Supplier<? extends Collection<? extends RaftGroup>> replicas;
   private final MemberLevels members;
   private final JoinLevelGuard newcomers;
+  private final Optional<Duration> delay;
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private volatile long proposedInTerm = -1;
 
-  /** Acts on {@code replicas}, all that run on this node. */
+  /**
+   * Acts on {@code replicas}, all that run on this node.
+   *
+   * @param delay how long an upgraded cluster can still go back, above zero; empty if only an
+   *     operator ends that
+   */
   public LevelRaiser(
       Supplier<Optional<ClusterMap>> map,
       Supplier<? extends Collection<? extends RaftGroup>> replicas,
       MemberLevels members,
-      JoinLevelGuard newcomers) {
+      JoinLevelGuard newcomers,
+      Optional<Duration> delay) {
     this.map = map;
     this.replicas = replicas;
     this.members = members;
     this.newcomers = newcomers;
+    this.delay = delay;
   }
 
   /**
@@ -75,7 +80,8 @@ public final class LevelRaiser {
     if (meta.level() >= FeatureLevel.NEWEST || known.isEmpty()) {
       return;
     }
-    boolean rested = members.knownByAll(known.get(), FeatureLevel.NEWEST).compareTo(REST) >= 0;
+    Duration upgraded = members.knownByAll(known.get(), FeatureLevel.NEWEST);
+    boolean rested = delay.filter(least -> upgraded.compareTo(least) >= 0).isPresent();
     once(
         meta,
         () ->

@@ -34,8 +34,7 @@ class LevelRaiserTest {
   private final MemberLevels members = new MemberLevels(transport());
   private final JoinLevelGuard newcomers =
       new JoinLevelGuard(() -> Optional.of(meta.map()), members, meta::level);
-  private final LevelRaiser raiser =
-      new LevelRaiser(() -> Optional.of(meta.map()), () -> List.of(data, meta), members, newcomers);
+  private LevelRaiser raiser = raiser(Optional.of(Duration.ofDays(1)));
   private final LevelControl control =
       new LevelControl(() -> Optional.of(meta.map()), members, meta::level, () -> false);
 
@@ -140,6 +139,20 @@ class LevelRaiserTest {
   }
 
   @Test
+  void aLongerDelayOrNeverLeavesTheRaiseToTheOperator() {
+    nodes.values().forEach(node -> node.secondsKnown = Duration.ofDays(6).toSeconds());
+    raiser = raiser(Optional.of(Duration.ofDays(7)));
+    tick(5);
+    raiser = raiser(Optional.empty());
+    tick(5);
+    assertThat(meta.level()).isEqualTo(1);
+
+    assertThat(control.raise().join().ready()).isTrue();
+    tick(2);
+    assertThat(meta.level()).isEqualTo(NEWEST);
+  }
+
+  @Test
   void anOldBuildMayRegisterUntilTheLevelIsRaised() {
     replaceDisk("n3", State.OLD);
     assertThat(register("n3")).isCompleted();
@@ -217,6 +230,11 @@ class LevelRaiserTest {
         .isCompletedExceptionally();
     assertThat(service.serve(Bytes.of(1, 2))).isCompletedExceptionally();
     assertThat(nodes.get("n1").noted).isEqualTo(1);
+  }
+
+  private LevelRaiser raiser(Optional<Duration> delay) {
+    return new LevelRaiser(
+        () -> Optional.of(meta.map()), () -> List.of(data, meta), members, newcomers, delay);
   }
 
   private void tick(int times) {
