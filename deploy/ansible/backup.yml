@@ -1,17 +1,14 @@
 ---
-# Writes a backup of the running cluster to the first host, reads it back whole, and keeps the newest ones:
+# Writes a backup of the running cluster to the first host whose node is ready, reads it back whole, and keeps the newest
+# ones there:
 #   ansible-playbook backup.yml [-e backup_directory=/var/backups/raftwood] [-e backup_keep=7] [-e backup_rate=50]
 #   [-e backup_fetch=backups]
 # backup_rate is in MiB a second; with backup_fetch the file also comes to this controller (through its memory: copy large
 # ones with scp). Nothing is locked, clients go on.
-- name: Back up the cluster
-  hosts: raftwood[0]
+- name: Choose a host
+  hosts: raftwood
   become: true
   gather_facts: false
-  vars:
-    backup_file: >-
-      {{ backup_directory | default('/var/backups/raftwood') }}/{{ raftwood_cluster_name | default('raftwood') }}-{{
-      backup_moment }}.backup
   tasks:
     - name: Check the variables
       ansible.builtin.import_role:
@@ -22,11 +19,37 @@
           backup_keep: {type: int, minimum: 1}
           backup_rate: {type: float}
 
+    - name: Look which nodes are down
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: survey.yml
+
+    # If no node is ready, the next play waits for one, or fails with the reason.
+    - name: Take the first that is ready
+      ansible.builtin.group_by:
+        key: raftwood_backup_host
+      changed_when: false
+      when: inventory_hostname == (ready + reached + ansible_play_hosts) | first
+      vars:
+        reached: >-
+          {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'raftwood_reached'))
+          | selectattr(1) | map('first') | list }}
+        ready: "{{ reached | zip(reached | map('extract', hostvars, 'raftwood_is_down')) | rejectattr(1) | map('first') | list }}"
+
+- name: Back up the cluster
+  hosts: raftwood_backup_host
+  become: true
+  gather_facts: false
+  vars:
+    backup_file: >-
+      {{ backup_directory | default('/var/backups/raftwood') }}/{{ raftwood_cluster_name | default('raftwood') }}-{{
+      backup_moment }}.backup
+  tasks:
     - name: Note the moment
       ansible.builtin.set_fact:
         backup_moment: "{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
 
-    - name: Learn where the program is
+    - name: Wait until the node is ready
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: wait.yml

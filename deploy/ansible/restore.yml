@@ -33,6 +33,11 @@
         tasks_from: wait.yml
         public: true
 
+    - name: Check that the other nodes are ready
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: others-ready.yml
+
     - name: Bring the file
       ansible.builtin.copy:
         src: "{{ backup }}"

@@ -2,9 +2,9 @@
 # Another release, and whatever else has changed in the inventory, node by node: the nodes that lead least go first. Every
 # step is behind a gate, and the first doubt stops everything with the other nodes untouched. Run again after the repair:
 # nodes that are done are passed over. At the end the cluster's feature level is raised, and with that the way back to the
-# older release is closed. -e raftwood_raise_level=false leaves it open for a day. Back to the older release: the same
-# with its archive. When a node does not come up with what it has now, -e raftwood_repair=true leaves out the first gate;
-# that node then goes first.
+# older release is closed. -e raftwood_raise_level=false leaves it open for cluster.level-raise-delay. Back to the older
+# release: the same with its archive. When a node does not come up with what it has now, -e raftwood_repair=true does not
+# wait for it; that node then goes first.
 - name: Look at the cluster and bring the release to all hosts
   hosts: raftwood
   become: true
@@ -29,6 +29,12 @@
         tasks_from: others-ready.yml
       when: not raftwood_repair | default(false) | raftwood_bool
 
+    - name: Find the node to repair
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: survey.yml
+      when: raftwood_repair | default(false) | raftwood_bool
+
     - name: Bring the release
       ansible.builtin.include_role:
         name: raftwood
@@ -38,16 +44,23 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: caught-up.yml
+      vars:
+        raftwood_ignored: "{{ raftwood_down | default([]) }}"
+        # The current release may be what is broken.
+        raftwood_status_program: >-
+          {{ raftwood_release_dir if raftwood_is_down | default(false) and raftwood_unpacked else raftwood_current }}/raftwood
+      when: raftwood_down | default([]) | length < groups['raftwood'] | length
 
-    - name: Check that the release knows the cluster's feature level
+    - name: Check that the release knows the cluster's feature level and settings
       ansible.builtin.include_role:
         name: raftwood
-        tasks_from: knows-level.yml
+        tasks_from: compatible.yml
+      when: raftwood_unpacked
 
     - name: Count the groups that each node leads
       ansible.builtin.set_fact:
         raftwood_leads: >-
-          {{ -1 if raftwood_running == '' else
+          {{ -1 if raftwood_running == '' or raftwood_is_down | default(false) else
           (raftwood_status.stdout | from_json).replicas | selectattr('node', 'equalto', raftwood_node_name | string)
           | map(attribute='role') | map('lower') | select('equalto', 'leader') | list | length }}
 
@@ -80,22 +93,22 @@
   tasks:
     - name: Pass over the node if it is done
       ansible.builtin.meta: end_host
-      when: raftwood_running == raftwood_release
+      when: raftwood_running == raftwood_linked == raftwood_release and not raftwood_is_down | default(false)
 
     - name: Check that the other nodes are ready
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: others-ready.yml
 
-    - name: Take the release into use
-      ansible.builtin.include_role:
-        name: raftwood
-        tasks_from: switch.yml
-
     - name: Configure
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: config.yml
+
+    - name: Take the release into use
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: switch.yml
 
     - name: Restart
       ansible.builtin.include_role:
@@ -121,7 +134,7 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: level.yml
-      when: "'admin level' in raftwood_levels.stdout and raftwood_raise_level | default(true) | raftwood_bool"
+      when: raftwood_level_known.stdout | default(1) | int > 1 and raftwood_raise_level | default(true) | raftwood_bool
       run_once: true
 
 - name: Tidy up

@@ -2,7 +2,22 @@
 # New keys and certificates for all nodes, one after another. No node restarts:
 #   ansible-playbook rotate-certificates.yml [-e raftwood_ca=/media/stick/ca]
 # raftwood_ca is where the authority's key is kept. The first doubt stops everything; the old files stay on the controller
-# as *.old.
+# as *.old. A node that is down gets its files too. Hosts that cannot be reached are named at the end.
+- name: Look at the cluster
+  hosts: raftwood
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Check the variables
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: variables.yml
+
+    - name: Look which nodes are down
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: survey.yml
+
 - name: Renew the certificates
   hosts: raftwood
   become: true
@@ -11,15 +26,14 @@
   max_fail_percentage: 0
   any_errors_fatal: true
   tasks:
-    - name: Check the variables
-      ansible.builtin.import_role:
-        name: raftwood
-        tasks_from: variables.yml
+    - name: Pass over a host that does not answer
+      ansible.builtin.meta: end_host
+      when: not raftwood_reached
 
-    - name: Wait until the node is ready
+    - name: Look how the node is configured
       ansible.builtin.include_role:
         name: raftwood
-        tasks_from: wait.yml
+        tasks_from: found.yml
         public: true
 
     - name: Check that the cluster has certificates
@@ -47,6 +61,10 @@
         name: raftwood
         tasks_from: certificates.yml
 
+    - name: Ask nothing of a node that was down
+      ansible.builtin.meta: end_host
+      when: raftwood_is_down
+
     - name: Check that new connections find the new certificate
       ansible.builtin.command:
         argv:
@@ -71,3 +89,17 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: caught-up.yml
+      vars:
+        raftwood_ignored: "{{ raftwood_down }}"
+
+- name: Name what is left to do
+  hosts: raftwood
+  gather_facts: false
+  tasks:
+    - name: Check that the host was reached
+      ansible.builtin.assert:
+        that: raftwood_reached
+        fail_msg: >-
+          {{ inventory_hostname }} cannot be reached, and keeps its old certificate. When it is back, run this playbook with
+          --limit {{ inventory_hostname }}.
+        quiet: true

@@ -55,7 +55,11 @@ check_site() {
 
   start_load
   must_play site -e '{"raftwood_settings": {"log": {"level": "debug"}}}'
+  # As after a run that wrote the file, and then refused the restart.
+  on n2 "sed -i '/^log:/,+1d' /etc/raftwood/raftwood.yaml"
   must_play site
+  call n2 /admin/config >"$work/config.json"
+  ! grep -q '"debug"' "$work/config.json" || fail "n2 was not restarted"
   end_load || fail "the load saw failures"
   say "a changed setting was brought in and out under load, one restart at a time"
   on n1 systemd-analyze security --no-pager raftwood.service | tail -n 1
@@ -87,6 +91,52 @@ check_upgrade() {
   say "a second run passed over all nodes"
 }
 
+# The hosts in the order of the last upgrade.
+upgrade_order() { grep -oE 'n[0-9] leads -?[0-9]+' "$work/play.log" | cut -d ' ' -f 1; }
+on_each() { for host in n1 n2 n3; do on "$host" "$@"; done; }
+
+check_repair() {
+  local other before second launcher
+  other=$work/repair/$(basename "$tarball")
+  other_release repair
+  launcher="/opt/raftwood/releases/*-$(sha256sum "$other" | cut -c 1-12)/raftwood"
+  before=$(on_each readlink /opt/raftwood/current)
+  start_load
+  : >"$work/play.log"
+  raftwood_tarball=$other play rolling-upgrade &
+  play_pid=$!
+  await 600 "the first node has its turn" grep -qE '^PLAY (.Upgrade one|RECAP)' "$work/play.log"
+  second=$(upgrade_order | sed -n 2p) || { tail -n 60 "$work/play.log" >&2 && fail "no node had its turn"; }
+  on "$second" "sed -i '2i [[ \$1 != server ]] || exit 1' $launcher"
+  ! wait "$play_pid" || fail "the upgrade did not stop"
+  play_pid=
+  not_ready "$second" || { tail -n 60 "$work/play.log" >&2 && fail "the upgrade stopped before $second"; }
+  say "$second does not start, and the upgrade has stopped"
+  # The repair must need neither the broken release, nor a node that is within raftwood_lag_max.
+  on "$second" "sed -i '2i exit 1' $launcher"
+  call "$(upgrade_order | sed -n 1p)" '/put?key=repair-[1-150]' -X PUT --data-binary missed >/dev/null || fail "put"
+  must_play rolling-upgrade -e raftwood_repair=true
+  [[ $(upgrade_order | sed -n 1p) = "$second" ]] || fail "$second did not go first"
+  [[ $(on_each readlink /opt/raftwood/current) = "$before" ]] || fail "not all nodes were rolled back"
+  end_load || fail "the load saw failures"
+  all_equal
+}
+
+check_rollback() {
+  local old=$work/old/raftwood-1.1.0-linux-x86_64 before
+  local state='systemctl show -p MainPID raftwood; readlink /opt/raftwood/current; cat /etc/raftwood/raftwood.yaml'
+  # As much of release 1.1.0 as the playbook may use.
+  mkdir -p "$old/runtime/lib/server"
+  touch "$old"/{raftwood.jsa,runtime/lib/server/classes.jsa}
+  printf '#!/bin/sh\n[ "$*" = version ] || exit 2\necho "raftwood 1.1.0 (Java 17)"\n' >"$old/raftwood"
+  chmod +x "$old/raftwood"
+  tar -C "$work/old" -czf "$old.tar.gz" "${old##*/}"
+  before=$(on_each "$state")
+  raftwood_tarball=$old.tar.gz must_fail 'knows levels up to 7' rolling-upgrade
+  must_refuse "No node was stopped.*unknown key 'log.newer'" rolling-upgrade -e '{"raftwood_settings": {"log": {"newer": 1}}}'
+  [[ $(on_each "$state") = "$before" ]] || fail "a node was touched"
+}
+
 # An upgrade under load in whose middle the node that would be the last loses its power.
 check_trouble() {
   local other=$work/trouble/$(basename "$tarball") last code=0
@@ -96,7 +146,7 @@ check_trouble() {
   raftwood_tarball=$other play rolling-upgrade &
   play_pid=$!
   await 600 "the first node runs the new release" grep -q 'Compare the state hashes' "$work/play.log"
-  last=$(grep -oE 'n[0-9] leads [0-9]+' "$work/play.log" | tail -n 1 | cut -d ' ' -f 1)
+  last=$(upgrade_order | tail -n 1)
   power_off "$last"
   wait "$play_pid" || code=$?
   play_pid=
@@ -117,12 +167,21 @@ check_trouble() {
 }
 
 check_power() {
+  local before
   start_load
   sleep 4
   power_off n1
   sleep 2
   ! ready n1 || fail "n1 still runs"
-  sleep 8
+  must_play backup
+  on n2 'ls /var/backups/raftwood/lab-*.backup' || fail "n2 has no backup"
+  must_refuse 'n1.: UNREACHABLE' site -e raftwood_heap=300m
+  must_refuse 'n1.: UNREACHABLE' replace-node -e replace=n3 -e replace_confirmed=true
+  if [[ $speaks = tls ]]; then
+    before=$(on n3 cat /etc/raftwood/tls/node.crt)
+    must_fail 'n1 cannot be reached' rotate-certificates
+    [[ $(on n3 cat /etc/raftwood/tls/node.crt) != "$before" ]] || fail "n3 has its old certificate"
+  fi
   await_alert RaftwoodNodeDown n1
   power_on n1
   await 120 "n1 is ready" ready n1
@@ -217,12 +276,7 @@ print(sorted({(replica["group"], replica["term"]) for replica in json.load(sys.s
 }
 
 # is_told_the_steps PLAYBOOK ARGUMENT...
-is_told_the_steps() {
-  ! play "$@" || fail "$1.yml did not refuse"
-  grep -q 'From plain to TLS' "$work/play.log" || { tail -n 60 "$work/play.log" >&2 && fail "$1.yml names no steps"; }
-  ! grep -q 'changed=[1-9]' "$work/play.log" || fail "$1.yml changed a host"
-  say "$1.yml refused, and named the steps"
-}
+is_told_the_steps() { must_refuse 'From plain to TLS' "$@"; }
 
 # A plain cluster that serves gets what a new one has from the start. Its clients go on all the while.
 check_tls() {

@@ -162,6 +162,17 @@ must_play() {
   sed -n '/^PLAY RECAP/,$p' "$work/play.log" | sed '/^$/d'
   say "$1.yml took $((SECONDS - began)) s"
 }
+# must_fail REASON NAME ARGUMENT...: the playbook fails, and its output matches REASON.
+must_fail() {
+  ! play "${@:2}" || fail "$2.yml did not fail"
+  grep -qE "$1" "$work/play.log" || { tail -n 60 "$work/play.log" >&2 && fail "$2.yml does not say: $1"; }
+  say "$2.yml stopped: $1"
+}
+# The same, and it changes no host.
+must_refuse() {
+  must_fail "$@"
+  ! grep -q 'changed=[1-9]' "$work/play.log" || fail "$2.yml changed a host"
+}
 
 # speak tls|plain: how the lab asks the nodes from now on. With TLS it is the client that the playbooks have made.
 speak() {

@@ -1,38 +1,16 @@
 ---
-# Every replica of every group is there, has a leader and is near the end of the log. raftwood_copying: a replica may still
-# be receiving its group. With cache.enabled: false, the cache's groups are listed but have no replicas.
+# Sets raftwood_status. raftwood_copying: a replica may still be receiving its group. raftwood_ignored: the names of nodes
+# that are not waited for. raftwood_status_program: asks in place of the current release.
 - name: Wait until every replica has caught up
   ansible.builtin.command:
-    argv:
-      - "{{ raftwood_program }}"
-      - admin
-      - status
-      - -o
-      - json
-      - -e
-      - "{{ raftwood_endpoints }}"
+    argv: >-
+      {{ ['python3', '-', raftwood_status_program | default(raftwood_program), raftwood_endpoints,
+      raftwood_lag_max | int | string] + raftwood_ignored | default([]) }}
+    stdin: "{{ lookup('ansible.builtin.file', 'caught-up.py') }}"
   register: raftwood_status
-  until: raftwood_doubt | length == 0
+  until: raftwood_status.rc == 0
   retries: "{{ (raftwood_copy_seconds | int / 2) | int if raftwood_copying | default(false) else 30 }}"
-  delay: 2
+  delay: 1
   environment: "{{ raftwood_environment }}"
   changed_when: false
   check_mode: false
-  vars:
-    raftwood_doubt: >-
-      {%- if raftwood_status.rc != 0 -%}
-      nobody answers;
-      {%- else -%}
-      {%- set status = raftwood_status.stdout | from_json -%}
-      {%- set running = status.replicas | map(attribute='group') | list -%}
-      {%- for group in status.cluster.groups | map(attribute='name') if group in running or group is not match('cache-') -%}
-      {%- set replicas = status.replicas | selectattr('group', 'equalto', group) | list -%}
-      {%- set top = replicas | map(attribute='commitIndex') | map('int') | max -%}
-      {%- if replicas | map(attribute='role') | map('lower') | select('equalto', 'leader') | list | length != 1 -%}
-      {{ group }} has no leader;
-      {%- endif -%}
-      {%- for replica in replicas if top - replica.appliedIndex | int > raftwood_lag_max | int -%}
-      {{ group }} on {{ replica.node }} is {{ top - replica.appliedIndex | int }} entries behind;
-      {%- endfor -%}
-      {%- endfor -%}
-      {%- endif -%}

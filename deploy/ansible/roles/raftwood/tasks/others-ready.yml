@@ -13,3 +13,12 @@
   retries: 15
   delay: 2
   check_mode: false
+  ignore_errors: true
+
+- name: Refuse to go on without them
+  ansible.builtin.fail:
+    msg: >-
+      Not ready: {{ raftwood_others.results | select('failed') | map(attribute='raftwood_other.host') | join(', ') }}.
+      This step needs all nodes. See docs/operations/runbook.md, Lost node. If an upgrade has left one node down, run
+      rolling-upgrade.yml with -e raftwood_repair=true.
+  when: raftwood_others is failed

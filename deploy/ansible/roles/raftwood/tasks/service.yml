@@ -14,6 +14,17 @@
   ansible.builtin.include_tasks: wait.yml
   when: not ansible_check_mode
 
+# A run that met a node that was down has written the files, and has refused the restart.
+- name: Look for settings that are newer than the process
+  ansible.builtin.shell: |
+    started=$(date +%s -d "$(TZ=UTC systemctl show --property=ExecMainStartTimestamp --value raftwood.service)")
+    find {{ raftwood_config_file | quote }} /etc/systemd/system/raftwood.service.d/site.conf -newermt "@$((started + 1))"
+  register: raftwood_unapplied
+  changed_when: raftwood_unapplied.stdout | length > 0
+  check_mode: false
+  notify: Restart Raftwood
+  when: raftwood_running | length > 0
+
 - name: Restart what has to be restarted, one node at a time
   ansible.builtin.meta: flush_handlers
 

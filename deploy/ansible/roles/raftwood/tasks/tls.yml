@@ -24,3 +24,35 @@
       {{ inventory_hostname }} runs {{ 'with' if raftwood_tls_lost else 'without' }} TLS between nodes.
       {{ 'Leave raftwood_tls on.' if raftwood_tls_lost else raftwood_steps_to_tls }}
     quiet: true
+
+# With --limit, no host of the play may know how the cluster speaks.
+- name: Compare a node that does not run with those outside the play
+  when: raftwood_running == ''
+  block:
+    - name: Read their configurations
+      ansible.builtin.slurp:
+        src: "{{ raftwood_config_file }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ groups['raftwood'] | difference(ansible_play_hosts_all) }}"
+      register: raftwood_peer_configs
+      failed_when: false
+      ignore_unreachable: true
+
+    - name: Check that they will understand this one
+      ansible.builtin.assert:
+        that: not theirs or theirs | intersect(understood[raftwood_tls_now]) | length > 0
+        fail_msg: >-
+          The cluster has tls.between-nodes {{ theirs | join(', ') }}, and {{ inventory_hostname }} would get
+          {{ raftwood_tls_now }}. Nothing was changed. Set raftwood_insecure and raftwood_tls as the cluster runs.
+          {{ raftwood_steps_to_tls if 'off' in theirs else '' }}
+        quiet: true
+      vars:
+        understood:
+          "off": ["off", accept]
+          accept: ["off", accept, dial]
+          dial: [accept, dial, require]
+          require: [dial, require]
+        theirs: >-
+          {{ raftwood_peer_configs.results | default([]) | selectattr('content', 'defined') | map(attribute='content')
+          | map('b64decode') | map('from_yaml') | map(attribute='tls', default={})
+          | map(attribute='between-nodes', default='off') | list }}

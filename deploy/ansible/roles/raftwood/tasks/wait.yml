@@ -15,6 +15,14 @@
   retries: "{{ (raftwood_ready_seconds | int / 2) | int }}"
   delay: 2
   check_mode: false
+  ignore_errors: true
+
+- name: Refuse to go on without it
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} is not ready after {{ raftwood_ready_seconds }} s, and this step needs it. See journalctl -u
+      raftwood there. {{ raftwood_readyz.content | default(raftwood_readyz.msg, true) }}
+  when: raftwood_readyz is failed
 
 - name: Wait while its replicas catch up
   ansible.builtin.uri:

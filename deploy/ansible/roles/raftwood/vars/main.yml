@@ -27,6 +27,9 @@ raftwood_steps_to_tls: >-
   2. Set raftwood_auth=true, and run site.yml. 3. Once no client uses plain HTTP, remove all three variables, and run
   site.yml. See deploy/README.md, From plain to TLS.
 
+# Whether the release can be run after tasks/install.yml: --check unpacks nothing.
+raftwood_unpacked: "{{ raftwood_installed.stat.exists or not ansible_check_mode }}"
+
 # Whether nodes are asked over TLS. Every node serves it from the second pass of enable-tls.yml on, and all serve plain HTTP
 # until the third one. raftwood_tls_found is from tasks/found.yml.
 raftwood_encrypted: "{{ raftwood_tls_now | default(raftwood_tls_found) in ['dial', 'require'] }}"
