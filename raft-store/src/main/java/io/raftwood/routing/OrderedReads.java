@@ -102,7 +102,7 @@ final class OrderedReads {
   }
 
   private boolean mayCollect(List<Read> reads) {
-    return router.maySend(REVISION)
+    return router.rules().refusal(REVISION).isEmpty()
         && reads.stream().noneMatch(read -> read.group().equals(RoutedBundle.UNKNOWN));
   }
 

@@ -229,10 +229,6 @@ public final class RequestRouter implements GroupClient, Transactions {
             : "this node does not know the cluster map yet");
   }
 
-  boolean maySend(Query query) {
-    return rules.refusal(query).isEmpty();
-  }
-
   GroupLocator locator() {
     return locator;
   }
