@@ -32,6 +32,7 @@ import io.raftwood.server.redis.command.TrackingMetrics;
 import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.server.redis.command.TransactionRunner;
 import io.raftwood.server.redis.connection.ClientRegistry;
+import io.raftwood.server.redis.connection.ClientSocket;
 import io.raftwood.server.redis.connection.RedisConnection;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.connection.SubscriptionFence;
@@ -137,7 +138,7 @@ public final class RedisEndpoint {
     this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
-    SubscriptionFence fence = new SubscriptionFence(() -> pubSub.isStalled(timeout));
+    SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));
     Map<String, LocalCommand> commands = commands(dispatcher, backend.crossings(), shared, metrics);
     this.context = new RedisContext(shared, dispatcher, backend, commands, metrics, fence);
 
@@ -231,7 +232,7 @@ public final class RedisEndpoint {
             context.backend(),
             byName(sentinel.commands(view::redisVersion)),
             context.metrics(),
-            new SubscriptionFence(() -> false));
+            new SubscriptionFence(context.shared(), () -> false));
     listen(
         Kind.SENTINEL,
         Kind.SENTINEL_TLS,
@@ -241,8 +242,7 @@ public final class RedisEndpoint {
 
   /** A port for this process alone; it needs no {@link #start}. */
   public PrivatePort privatePort() {
-    return new PrivatePort(
-        context.shared(), (connection, turns) -> open(redis(), connection, turns));
+    return new PrivatePort(context.shared(), (connection, raw) -> open(redis(), connection, raw));
   }
 
   private Protocol redis() {
@@ -278,13 +278,12 @@ public final class RedisEndpoint {
   private ConnectionGate newGate(Protocol protocol) {
     return new ConnectionGate(
         context.shared().settings().limits(),
-        (connection, turns) -> open(protocol, connection, turns),
+        (connection, raw) -> open(protocol, connection, raw),
         context.metrics()::connectionRefused,
         FULL);
   }
 
-  private void open(
-      Protocol protocol, StreamConnection connection, ConnectionGate.ExtraTurns turns) {
+  private void open(Protocol protocol, StreamConnection connection, ConnectionGate.RawSocket raw) {
     InetSocketAddress client = connection.getPeerAddress(InetSocketAddress.class);
     InetSocketAddress node = connection.getLocalAddress(InetSocketAddress.class);
     if (client == null || node == null) {
@@ -303,15 +302,15 @@ public final class RedisEndpoint {
     Consumer<ReplyWriter> announcer =
         protocol.announcers().apply(session, connection instanceof SslConnection);
     RedisConnection opened =
-        new RedisConnection(connection, protocol.context(), announcer, session);
+        new RedisConnection(
+            new ClientSocket(connection, raw, context.metrics().statistics()),
+            protocol.context(),
+            announcer,
+            session,
+            () -> clients.remove(session));
     clients.add(opened);
     context.metrics().statistics().connected();
-    connection.setCloseListener(
-        closed -> {
-          clients.remove(session);
-          session.executor().execute(opened::closed);
-        });
-    opened.start(turns);
+    opened.start();
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {

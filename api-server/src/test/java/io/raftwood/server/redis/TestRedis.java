@@ -14,8 +14,10 @@ import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -58,7 +60,7 @@ public final class TestRedis implements AutoCloseable {
     this(settings, Optional.empty(), Optional.of(real));
   }
 
-  private TestRedis(
+  TestRedis(
       TestHttpSettings settings, Optional<HttpsSettings> encrypted, Optional<TestBackend> real)
       throws IOException {
     this(new TestServer(settings), encrypted, real);
@@ -136,7 +138,7 @@ public final class TestRedis implements AutoCloseable {
     long id = Long.parseLong(client.ask("CLIENT", "ID").substring(1).strip());
     CompletableFuture<Void> begun = new CompletableFuture<>();
     Executor thread =
-        endpoint.clients().sessions().stream()
+        sessions().stream()
             .filter(session -> session.id() == id)
             .findAny()
             .orElseThrow()
@@ -150,7 +152,15 @@ public final class TestRedis implements AutoCloseable {
   }
 
   void stop() throws InterruptedException {
-    endpoint.stop(Duration.ofSeconds(10));
+    stop(Duration.ofSeconds(10));
+  }
+
+  void stop(Duration grace) throws InterruptedException {
+    endpoint.stop(grace);
+  }
+
+  Collection<Session> sessions() {
+    return endpoint.clients().sessions();
   }
 
   /** Stops on another thread, with more time for the clients than any test needs. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -34,7 +35,9 @@ public final class ClientPorts {
 
   private final HttpSettings settings;
   private final Map<XnioIoThread, Executor> executors = new ConcurrentHashMap<>();
+  private final Map<XnioIoThread, Executor> rounds = new ConcurrentHashMap<>();
   private XnioWorker worker;
+  private InputBarrier barrier;
 
   /** An open port. */
   public record Port(AcceptingChannel<StreamConnection> acceptor, Optional<TlsLayer> tls)
@@ -67,6 +70,11 @@ public final class ClientPorts {
                     .set(Options.WORKER_TASK_CORE_THREADS, 1)
                     .set(Options.WORKER_TASK_MAX_THREADS, 1)
                     .getMap());
+    for (int i = 0; i < worker.getIoThreadCount(); i++) {
+      XnioIoThread thread = worker.getIoThread(i);
+      rounds.put(thread, new SelectorRound(thread, executor(thread)));
+    }
+    barrier = new InputBarrier(worker, rounds.values());
   }
 
   /** Opens a port whose connections go through {@code gate}. */
@@ -119,6 +127,16 @@ public final class ClientPorts {
   /** Runs tasks on {@code thread}, in bursts. */
   public Executor executor(XnioIoThread thread) {
     return executors.computeIfAbsent(thread, IoThreadExecutor::new);
+  }
+
+  /** Runs tasks on {@code thread} once it has served the sockets that are ready. */
+  public Executor afterRound(XnioIoThread thread) {
+    return rounds.get(thread);
+  }
+
+  /** Completes when all I/O threads have served the sockets that are ready now. */
+  public CompletableFuture<Void> afterAllRounds() {
+    return barrier.pass();
   }
 
   /** Closes all connections and ends the threads. */

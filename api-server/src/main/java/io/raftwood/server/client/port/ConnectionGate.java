@@ -39,16 +39,18 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
      * Takes over {@code connection}. Once a read has drained its socket, it seems empty until the
      * selector has seen more input, or it is given an extra turn.
      */
-    void open(StreamConnection connection, ExtraTurns turns);
+    void open(StreamConnection connection, RawSocket raw);
   }
 
   /**
-   * Each allows one read for which the selector has not asked.
+   * Controls of the socket below TLS.
    *
-   * @param ifFair does nothing once much was read that way
-   * @param always for a caller that bounds its reads itself
+   * @param fairTurn allows one read for which the selector has not asked, unless much was read so
+   * @param forcedTurn allows one in any case, for a caller that bounds its reads itself
+   * @param onFailedWrite takes a listener; then a failed write leaves the input readable
    */
-  public record ExtraTurns(Runnable ifFair, Runnable always) {}
+  public record RawSocket(
+      Runnable fairTurn, Runnable forcedTurn, Consumer<Runnable> onFailedWrite) {}
 
   /**
    * Hands connections to {@code inside} while there are fewer than {@code limits} say.
@@ -127,8 +129,11 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     FairReadsConduit turns = new FairReadsConduit(raw.getConduit());
     raw.setConduit(
         new LazySuspendConduit(turns, new ReadReadyHandler.ChannelListenerHandler<>(raw)));
+    FailedWritesConduit writes = new FailedWritesConduit(socket.getSinkChannel().getConduit());
+    socket.getSinkChannel().setConduit(writes);
     StreamConnection connection = layer.apply(socket);
-    inside.open(connection, new ExtraTurns(turns::grantExtraTurn, turns::forceTurn));
+    inside.open(
+        connection, new RawSocket(turns::grantExtraTurn, turns::forceTurn, writes::divertTo));
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();
     socket.setCloseListener(
         closed -> {

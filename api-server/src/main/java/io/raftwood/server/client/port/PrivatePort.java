@@ -47,9 +47,9 @@ public final class PrivatePort {
     }
   }
 
-  private void admit(StreamConnection connection, ConnectionGate.ExtraTurns turns) {
+  private void admit(StreamConnection connection, ConnectionGate.RawSocket raw) {
     if (expected.remove(connection.getPeerAddress())) {
-      protocol.open(connection, turns);
+      protocol.open(connection, raw);
       accepted.release();
     } else {
       IoUtils.safeClose(connection);

@@ -97,6 +97,7 @@ public final class BlockingRequests {
   private void keep(BlockingReply.Receipt receipt) {
     if (closed) {
       receipt.putBack();
+      session.end();
     } else {
       unsent.add(new Unsent(receipt, sentBytes + out.length()));
       // A client that has turned its replies off has nothing to wait for.
@@ -141,12 +142,18 @@ public final class BlockingRequests {
     session.blockedCall().ifPresent(BlockedCall::stop);
   }
 
-  /** Stops waiting, and puts back the elements of unsent replies. */
+  /** Whether no reply reaches the client any more. */
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Stops waiting, and puts back the elements of unsent replies. No request follows such a pop. */
   public void close() {
     closed = true;
     stop();
     while (!unsent.isEmpty()) {
       unsent.removeLast().receipt().putBack();
+      session.end();
     }
   }
 

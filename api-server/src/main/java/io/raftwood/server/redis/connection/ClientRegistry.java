@@ -77,10 +77,11 @@ public final class ClientRegistry {
     return connections.values().stream().map(ClientConnection::session).toList();
   }
 
-  /** Unlists the connection at once; its own thread closes it. */
+  /** Ends and unlists the connection at once; its own thread closes it. */
   public void kill(Session session) {
     ClientConnection connection = connections.remove(session.id());
     if (connection != null) {
+      session.end();
       session.executor().execute(connection::close);
     }
   }

@@ -82,8 +82,14 @@ final class Pipeline {
     taken--;
   }
 
-  Optional<ParsedRequest> peek() {
-    return Optional.ofNullable(waiting.peek());
+  /** The first call that is not {@code skipped}; all stay queued. */
+  Optional<ParsedRequest> peekPast(Predicate<ParsedRequest> skipped) {
+    for (ParsedRequest call : waiting) {
+      if (!skipped.test(call)) {
+        return Optional.of(call);
+      }
+    }
+    return Optional.empty();
   }
 
   boolean isEmpty() {

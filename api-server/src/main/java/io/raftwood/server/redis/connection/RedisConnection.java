@@ -1,59 +1,44 @@
 package io.raftwood.server.redis.connection;
 
-import io.raftwood.server.client.port.ConnectionGate.ExtraTurns;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.redis.resp.ProtocolException;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
 import io.raftwood.server.redis.resp.RequestReader;
 import io.raftwood.server.redis.session.Session;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.xnio.IoUtils;
-import org.xnio.StreamConnection;
-import org.xnio.conduits.ConduitStreamSinkChannel;
-import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /**
- * The socket I/O of one connection. Reads while requests can be queued, and writes as fast as the
- * client reads. There is no idle timeout: clients pool connections. Confined to the connection's
- * I/O thread, except for the methods of {@link ClientConnection}.
+ * The flow control of one connection. Reads while requests can be queued, and writes as fast as the
+ * client reads. A connection outlives its client until the writes that have arrived have run. There
+ * is no idle timeout: clients pool connections. Confined to the connection's I/O thread, except for
+ * the methods of {@link ClientConnection}.
  */
 public final class RedisConnection implements ClientConnection {
-  private static final int INPUT_BYTES = 64 << 10;
-
-  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-
   private static final long LOOK_MILLIS = 250;
 
   /** How much is read beyond a blocked request, to detect a closed connection. */
-  private static final int READ_AHEAD_BYTES = 1 << 20;
+  private static final int BEHIND_BLOCKED_BYTES = 1 << 20;
 
-  private static final ThreadLocal<ByteBuffer> INPUT =
-      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(INPUT_BYTES));
-
-  private final StreamConnection connection;
+  private final ClientSocket socket;
   private final RedisContext context;
   private final Consumer<ReplyWriter> announcer;
   private final Session session;
+  private final Runnable unlist;
   private final RequestReader requests;
   private final ReplyWriter replies;
   private final RequestQueue calls;
+  private final InputBuffer unparsed;
   private long lastMoveNanos = System.nanoTime();
-
-  /** Input read while the queue was full: parsed, it would take a hundred times the memory. */
-  private ByteBuffer unparsed = NOTHING;
-
-  private boolean inputEnded;
 
   /** Whether the client has violated the protocol. */
   private boolean broken;
 
-  /** Whether reading is paused because the request queue is full. */
-  private boolean full;
+  /** Whether {@link #refill} is scheduled. */
+  private boolean refilling;
 
   /** Whether the last reply was sent; the client is to see it before the connection closes. */
   private boolean finished;
@@ -64,19 +49,28 @@ public final class RedisConnection implements ClientConnection {
   /** Whether the connection closes as soon as no request or transaction is in flight. */
   private volatile boolean leaving;
 
-  /** While the client has subscriptions, {@code announcer} is polled for Sentinel's events. */
+  /**
+   * Serves {@code socket} as {@code session}.
+   *
+   * @param announcer polled for Sentinel's events while the client listens
+   * @param unlist runs when the connection ends, at least once
+   */
   public RedisConnection(
-      StreamConnection connection,
+      ClientSocket socket,
       RedisContext context,
       Consumer<ReplyWriter> announcer,
-      Session session) {
-    this.connection = connection;
+      Session session,
+      Runnable unlist) {
+    this.socket = socket;
     this.context = context;
     this.announcer = announcer;
     this.session = session;
+    this.unlist = unlist;
     this.requests = new RequestReader(session.memory());
     this.replies = new ReplyWriter(context.metrics().statistics()::error);
     this.calls = new RequestQueue(context, session, replies, this::proceed);
+    this.unparsed = new InputBuffer(context.shared().budget().account());
+    session.info().measureBy(() -> calls.bytes() + unparsed.bytes(), replies::length);
   }
 
   @Override
@@ -85,29 +79,26 @@ public final class RedisConnection implements ClientConnection {
   }
 
   /** Starts to read. */
-  public void start(ExtraTurns turns) {
+  public void start() {
     calls.readInputBy(
         () -> {
-          if (!inputEnded && !full) {
-            turns.ifFair().run();
-            read(false);
-          }
+          socket.raw().fairTurn().run();
+          read(false);
         });
     calls
         .blocking()
-        .noticeClosingBy(() -> inputEnded || !connection.isOpen(), () -> readToEnd(turns.always()));
-    connection.getSourceChannel().getReadSetter().set(channel -> read(true));
-    connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
-    connection.getSourceChannel().resumeReads();
+        .noticeClosingBy(() -> socket.hasInputEnded() || socket.isClosed(), this::readToEnd);
+    socket.start(
+        () -> read(true), this::proceed, () -> session.executor().execute(this::socketClosed));
   }
 
   /** Reads what has arrived, although the selector may be seconds behind. A close comes last. */
-  private void readToEnd(Runnable extraTurn) {
-    for (int reads = 0; reads < 2 && !inputEnded; reads++) {
+  private void readToEnd() {
+    for (int reads = 0; reads < 2; reads++) {
       long before = lastMoveNanos;
-      extraTurn.run();
+      socket.raw().forcedTurn().run();
       read(false);
-      if (lastMoveNanos == before && !full) {
+      if (lastMoveNanos == before) {
         return;
       }
     }
@@ -126,11 +117,25 @@ public final class RedisConnection implements ClientConnection {
 
   @Override
   public void close() {
-    IoUtils.safeClose(connection);
+    session.end();
+    unlist.run();
+    socket.close();
+    session.executor().execute(this::release);
   }
 
-  /** Releases the connection's resources, after it has closed. */
-  public void closed() {
+  /** The port's limit counts sockets, so it does not bound the connections that outlive theirs. */
+  private void socketClosed() {
+    if (socket.isClosed()
+        || context.metrics().connections()
+            > context.shared().settings().limits().connectionsMax()) {
+      unlist.run();
+      socket.close();
+      release();
+    }
+  }
+
+  private void release() {
+    unparsed.clear();
     calls.close();
   }
 
@@ -142,105 +147,77 @@ public final class RedisConnection implements ClientConnection {
    *     SubscriptionFence}
    */
   private void read(boolean inRound) {
-    if (!connection.isOpen()) {
-      return;
-    }
-    ConduitStreamSourceChannel source = connection.getSourceChannel();
-    try {
-      if (full) {
-        readAhead(source);
+    while (wantsInput()) {
+      if (!receive()) {
+        socket.resumeReads();
         return;
       }
-      do {
-        if (unparsed.hasRemaining()) {
-          take(unparsed);
-          unparsed = unparsed.hasRemaining() ? unparsed : NOTHING;
-          session.memory().releaseInput(unparsed.capacity());
-        } else if (!receive(source)) {
-          source.resumeReads();
-          return;
-        }
-        if (inRound && !calls.isSubscriptionNext()) {
-          // TLS would read on, and a close_notify would close the connection first.
-          source.suspendReads();
-          session.executor().execute(this::readAfterRound);
-          return;
-        }
-      } while (proceedWithInput());
-    } catch (IOException e) {
-      close();
+      if (inRound && !calls.isSubscriptionNext()) {
+        // TLS would read on, and a close_notify would end the replies first.
+        socket.deferReads();
+        session.executor().execute(this::readAfterRound);
+        return;
+      }
+      proceed();
     }
+    socket.pauseReads();
   }
 
   private void readAfterRound() {
-    if (connection.isOpen() && proceedWithInput()) {
-      read(false);
-    }
-  }
-
-  /** Runs what has been read; false if reading pauses or has ended. */
-  private boolean proceedWithInput() {
     proceed();
-    full = calls.isFull();
-    if (!full && (!inputEnded || unparsed.hasRemaining())) {
-      return true;
-    }
-    connection.getSourceChannel().suspendReads();
-    superviseBlocked();
-    return false;
+    read(false);
   }
 
-  /** Reads once; false if nothing has arrived. */
-  private boolean receive(ConduitStreamSourceChannel source) throws IOException {
-    ByteBuffer input = INPUT.get();
-    int count = source.read(input.clear().limit(inputBytes()));
-    if (count == 0) {
-      return false;
+  /** Not at the fence: with TLS 1.2, reading a close would cost the waiting request its reply. */
+  private boolean wantsInput() {
+    return !socket.isClosed()
+        && !socket.hasInputEnded()
+        && !calls.isAtFence()
+        && (parsesAtOnce() || readsAhead());
+  }
+
+  private boolean parsesAtOnce() {
+    return unparsed.isEmpty() && !calls.isFull();
+  }
+
+  /**
+   * Most libraries read no reply until they have sent their whole pipeline. And behind a blocked
+   * request, a close shows only at the end of the input.
+   */
+  private boolean readsAhead() {
+    boolean needed =
+        socket.isCongested()
+            || calls.blocking().isWaiting() && unparsed.bytes() < BEHIND_BLOCKED_BYTES;
+    return needed && unparsed.mayGrow() && session.user().isAdmitted();
+  }
+
+  /** Reads once; false if nothing has happened. */
+  private boolean receive() {
+    boolean atOnce = parsesAtOnce();
+    // The quota is for small requests, which take far more memory parsed than on the wire.
+    boolean limited = atOnce && requests.granted() == 0;
+    ByteBuffer input =
+        socket.read(limited ? context.share().inputBytes() : ClientSocket.INPUT_BYTES);
+    if (!input.hasRemaining()) {
+      return socket.hasInputEnded() || socket.isClosed();
     }
-    inputEnded = count < 0;
-    context.metrics().statistics().received(input.position());
-    session.noteCertificate();
-    take(input.flip());
-    if (input.hasRemaining()) {
-      unparsed = ByteBuffer.allocate(input.remaining()).put(input).flip();
+    if (!dropsInput()) {
+      session.noteCertificate();
+      if (atOnce) {
+        parse(input);
+      } else {
+        lastMoveNanos = System.nanoTime();
+      }
+      unparsed.add(input);
     }
     return true;
   }
 
-  /** Buffers input after a blocked request and a full queue: a close shows only at its end. */
-  private void readAhead(ConduitStreamSourceChannel source) throws IOException {
-    while (calls.blocking().isWaiting() && !inputEnded && mayReadAhead()) {
-      ByteBuffer input = INPUT.get();
-      int count = source.read(input.clear());
-      if (count == 0) {
-        return;
-      }
-      inputEnded = count < 0;
-      context.metrics().statistics().received(input.position());
-      ByteBuffer joined = ByteBuffer.allocate(unparsed.remaining() + input.position());
-      unparsed = joined.put(unparsed).put(input.flip()).flip();
-    }
-    source.suspendReads();
-    superviseBlocked();
+  private boolean dropsInput() {
+    return broken || session.isEnded();
   }
 
-  private boolean mayReadAhead() {
-    return unparsed.remaining() < READ_AHEAD_BYTES
-        && session.memory().holdInput(unparsed.remaining() + INPUT_BYTES);
-  }
-
-  /** A large argument takes no more memory than its bytes, so the quota need not limit the read. */
-  private int inputBytes() {
-    return requests.granted() > 0
-        ? INPUT_BYTES
-        : Math.min(INPUT_BYTES, context.share().inputBytes());
-  }
-
-  private void take(ByteBuffer input) {
-    if (broken || session.isEnded()) {
-      input.position(input.limit());
-      return;
-    }
+  private void parse(ByteBuffer input) {
     lastMoveNanos = System.nanoTime();
     try {
       Optional<Request> next = requests.next(input);
@@ -259,29 +236,45 @@ public final class RedisConnection implements ClientConnection {
 
   /** Executes the requests that can run, and sends the replies. */
   private void proceed() {
-    if (!connection.isOpen()) {
-      return;
-    }
-    try {
-      boolean taken;
-      do {
-        calls.run();
-        superviseBlocked();
-        if (session.transaction().isAwaited() || session.listens()) {
-          watch();
-        }
-        taken = flush();
-      } while (taken && calls.isReady());
-      if (taken && calls.isIdle()) {
-        endIfDone();
+    boolean taken;
+    do {
+      if (socket.isClosed()) {
+        return;
       }
-    } catch (IOException e) {
-      close();
+      calls.run();
+      superviseBlocked();
+      if (session.transaction().isAwaited() || session.listens()) {
+        watch();
+      }
+      taken = flush();
+    } while (taken && calls.isReady());
+    resumeInput();
+    if (taken && calls.isIdle()) {
+      endIfDone();
     }
-    if (full && !calls.isFull()) {
-      full = false;
+  }
+
+  private void resumeInput() {
+    if (dropsInput()) {
+      unparsed.clear();
+    }
+    if (!refilling && !unparsed.isEmpty() && !calls.isFull()) {
+      refilling = true;
+      // The buffer may hold seconds of work, so the other sockets get their turns in between.
+      context.shared().ports().afterRound(socket.thread()).execute(this::refill);
+    }
+    if (socket.isPaused() && wantsInput()) {
+      socket.deferReads();
       session.executor().execute(() -> read(false));
     }
+  }
+
+  private void refill() {
+    refilling = false;
+    while (!unparsed.isEmpty() && !calls.isFull() && !dropsInput()) {
+      unparsed.feed(this::parse);
+    }
+    proceed();
   }
 
   /** Ends a blocked request when its client or node leaves; a lost role is found by polling. */
@@ -289,57 +282,50 @@ public final class RedisConnection implements ClientConnection {
     if (!calls.blocking().isWaiting()) {
       return;
     }
-    if (inputEnded || leaving || session.isEnded()) {
+    if (socket.hasInputEnded() || leaving || session.isEnded()) {
       calls.blocking().stop();
-      return;
-    }
-    if (full && mayReadAhead()) {
-      connection.getSourceChannel().resumeReads();
-    }
-    if (session.user().isAsked()) {
+    } else if (session.user().isAsked()) {
       watch();
     }
   }
 
-  private boolean flush() throws IOException {
-    ConduitStreamSinkChannel sink = connection.getSinkChannel();
+  private boolean flush() {
     long before = replies.length();
-    boolean taken = replies.writeTo(sink) && sink.flush();
-    if (replies.length() < before) {
-      context.metrics().statistics().sent(before - replies.length());
+    boolean taken = socket.write(replies);
+    if (socket.isAbandoned()) {
+      calls.blocking().close();
+    } else if (replies.length() < before) {
       calls.blocking().sent(before - replies.length());
+    }
+    if (replies.length() < before) {
       lastMoveNanos = System.nanoTime();
     }
     if (!taken) {
-      sink.resumeWrites();
       watch();
-    } else if (sink.isWriteResumed()) {
-      sink.suspendWrites();
     }
     calls.untaken().count();
     if (calls.untaken().isTooMuch(context.share().replyBytes())) {
-      throw new IOException("the client leaves replies while the memory for them is overdrawn");
+      close();
     }
     return taken;
   }
 
-  private void endIfDone() throws IOException {
+  private void endIfDone() {
     if (leaving && isBetweenCommands()) {
       session.end();
     }
-    if (inputEnded && !unparsed.hasRemaining()) {
+    if (socket.hasInputEnded() && unparsed.isEmpty() || session.isEnded() && socket.isAbandoned()) {
       close();
     } else if (session.isEnded() && !finished) {
       // Closing with unread input would reset the connection and lose the last reply.
       finished = true;
-      connection.getSinkChannel().shutdownWrites();
-      connection.getSinkChannel().flush();
+      socket.shutdownWrites();
       watch();
     }
   }
 
   private boolean isBetweenCommands() {
-    return !unparsed.hasRemaining()
+    return unparsed.isEmpty()
         && requests.isBetweenRequests()
         && !session.transaction().isOpen()
         && session.transaction().watched().isEmpty();
@@ -349,13 +335,13 @@ public final class RedisConnection implements ClientConnection {
   private void watch() {
     if (!watched) {
       watched = true;
-      connection.getIoThread().executeAfter(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+      socket.thread().executeAfter(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   private void look() {
     watched = false;
-    if (connection.isOpen() && session.listens() && !session.isEnded()) {
+    if (!socket.isClosed() && session.listens() && !session.isEnded()) {
       announcer.accept(replies);
       proceed();
     }
@@ -363,7 +349,9 @@ public final class RedisConnection implements ClientConnection {
       calls.blocking().checkRights();
       superviseBlocked();
     }
-    if (!connection.isOpen() || !isAwaited()) {
+    // Memory for reading ahead may have become free.
+    resumeInput();
+    if (socket.isClosed() || !isAwaited()) {
       return;
     }
     HttpTimeouts timeouts = context.shared().settings().timeouts();
@@ -379,8 +367,8 @@ public final class RedisConnection implements ClientConnection {
   private boolean isAwaited() {
     boolean blocked = calls.blocking().isWaiting();
     return finished
-        || requests.granted() > 0 && !(blocked && full)
+        || requests.granted() > 0 && !(blocked && calls.isFull())
         || session.transaction().isAwaited() && !blocked
-        || connection.getSinkChannel().isWriteResumed();
+        || socket.isCongested();
   }
 }

@@ -52,6 +52,15 @@ record ReplySender(
     Failure known = Failure.of(failure);
     outFor(call).reply(Failures.error(known));
     finish(call, known.outcome().token());
+    if (isUnheard()) {
+      // Each further write could wait for its timeout, and take effect long after its client left.
+      session.end();
+    }
+  }
+
+  /** Whether the client has left. */
+  boolean isUnheard() {
+    return blocking.isClosed();
   }
 
   void send(ParsedRequest call, RedisReply reply) {

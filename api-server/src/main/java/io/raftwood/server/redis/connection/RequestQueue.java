@@ -17,6 +17,7 @@ import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,6 +28,9 @@ public final class RequestQueue {
 
   /** Reading from the client pauses while this many bytes of requests are queued. */
   private static final int FULL_BYTES = 256 << 10;
+
+  /** What libraries send ahead of a connection's first request. */
+  private static final Set<String> HANDSHAKE = Set.of("hello", "auth", "client", "select", "ping");
 
   private final RedisContext context;
   private final Session session;
@@ -39,6 +43,8 @@ public final class RequestQueue {
   private final ReplySender sender;
   private final DataRequests data;
   private final SubscriptionRequests subscriptions;
+  private boolean atFence;
+  private boolean closed;
 
   /** Writes replies to {@code out}; calls {@code goOn} after each one that had to be awaited. */
   public RequestQueue(RedisContext context, Session session, ReplyWriter out, Runnable goOn) {
@@ -79,6 +85,11 @@ public final class RequestQueue {
             "", nothing, nanos, 0, Optional.empty(), Optional.of(end), Optional.empty()));
   }
 
+  /** The memory that the queued requests take. */
+  long bytes() {
+    return waiting.bytes();
+  }
+
   boolean isFull() {
     return waiting.bytes() >= Math.min(FULL_BYTES, context.share().callBytes());
   }
@@ -95,8 +106,17 @@ public final class RequestQueue {
         || session.subscriptions().hasMessage(context.shared().replies());
   }
 
+  /** Whether a subscription command is next, but for commands such as {@code SELECT}. */
   boolean isSubscriptionNext() {
-    return waiting.peek().filter(SubscribeCommands::changesSubscriptions).isPresent();
+    return waiting
+        .peekPast(call -> HANDSHAKE.contains(call.name()))
+        .filter(SubscribeCommands::changesSubscriptions)
+        .isPresent();
+  }
+
+  /** Whether the next request waits at the {@link SubscriptionFence}. */
+  boolean isAtFence() {
+    return atFence;
   }
 
   private boolean hasCall() {
@@ -139,8 +159,12 @@ public final class RequestQueue {
     subscriptions.readInputBy(task);
   }
 
-  /** Releases what the connection holds, after it has closed. */
+  /** Releases what the connection holds, after it has closed. Idempotent. */
   public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
     blocking.close();
     subscriptions.close();
     session.subscriptions().clear();
@@ -183,11 +207,13 @@ public final class RequestQueue {
     if (!usesData || waiting.isFenced() || !session.user().isAdmitted()) {
       return false;
     }
-    Optional<CompletableFuture<Void>> settled = context.fence().before(session, subscriptions);
+    Optional<CompletableFuture<Void>> settled =
+        context.fence().before(session, subscriptions, call.begunNanos());
     if (settled.isPresent()) {
       waiting.putBack(call);
       waiting.markFenced();
-      result.await(settled.get(), () -> {});
+      atFence = true;
+      result.await(settled.get(), () -> atFence = false);
     }
     return settled.isPresent();
   }
@@ -203,6 +229,8 @@ public final class RequestQueue {
       subscriptions.run(call);
     } else if (call.own().isPresent()) {
       runOwn(call);
+    } else if (sender.isUnheard() && !call.writes() && !call.blocks()) {
+      session.memory().release(call.request().granted());
     } else {
       Refusals.requireData(session.user(), call);
       OutputBufferAccount.requireCapacityFor(call, context.shared().replies());
@@ -256,6 +284,9 @@ public final class RequestQueue {
     if (!reply.isCompletedExceptionally() && reply.join() instanceof PartialReply part) {
       part.writeTo(out);
       waiting.putBack(call.with(part.rest()));
+      if (sender.isUnheard()) {
+        session.end();
+      }
     } else {
       sender.sendLocal(List.of(call), reply);
     }

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.session.Session;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps a client's data requests behind the subscription commands that it has sent on other
@@ -22,7 +24,13 @@ public final class SubscriptionFence {
   /** Beyond this many, only connections with a command in flight stay listed. */
   private static final int IDLE_MAX = 16;
 
+  /** Clients share the allowances by their hashes, so none has to be forgotten. */
+  private static final int ALLOWANCES = 1024;
+
+  private final SharedContext shared;
   private final BooleanSupplier stalled;
+  private final List<BarrierAllowance> allowances =
+      Stream.generate(() -> new BarrierAllowance(System.nanoTime())).limit(ALLOWANCES).toList();
 
   /** The connections that have changed their subscriptions recently, the latest first. */
   private final Map<Client, List<SubscriptionRequests>> recent = new ConcurrentHashMap<>();
@@ -38,7 +46,8 @@ public final class SubscriptionFence {
    * Creates a fence that holds nothing back while subscriptions are {@code stalled}: a group
    * without a majority must not delay the requests to the others again and again.
    */
-  public SubscriptionFence(BooleanSupplier stalled) {
+  public SubscriptionFence(SharedContext shared, BooleanSupplier stalled) {
+    this.shared = shared;
     this.stalled = stalled;
   }
 
@@ -46,6 +55,9 @@ public final class SubscriptionFence {
     recent.compute(
         client,
         (same, others) -> {
+          if (others == null || !others.contains(connection)) {
+            allowance(client).newSubscriber(System.nanoTime());
+          }
           List<SubscriptionRequests> all = new ArrayList<>(List.of(connection));
           for (SubscriptionRequests other : without(others, connection)) {
             if (all.size() < (other.isInFlight() ? CONNECTIONS_MAX : IDLE_MAX)) {
@@ -65,16 +77,33 @@ public final class SubscriptionFence {
         });
   }
 
-  /** What a request of {@code session}, whose connection is {@code own}, has to wait for. */
-  Optional<CompletableFuture<Void>> before(Session session, SubscriptionRequests own) {
-    List<SubscriptionRequests> others =
-        recent.isEmpty() ? List.of() : without(recent.get(Client.of(session)), own);
-    if (others.isEmpty() || stalled.getAsBoolean()) {
+  /** What a request has to wait for that has arrived at {@code nanos} on {@code own}. */
+  Optional<CompletableFuture<Void>> before(Session session, SubscriptionRequests own, long nanos) {
+    // A single thread begins the subscriptions of a selector round before its other requests.
+    boolean parallel = shared.settings().ioThreads() > 1;
+    if (!parallel && recent.isEmpty()) {
+      return Optional.empty();
+    }
+    Client client = Client.of(session);
+    boolean readsAll = parallel && allowance(client).tryTake(nanos);
+    if (!readsAll && without(recent.get(client), own).isEmpty() || stalled.getAsBoolean()) {
       return Optional.empty();
     }
     return Optional.of(
-        CompletableFuture.allOf(
-            others.stream().map(SubscriptionRequests::settled).toArray(CompletableFuture[]::new)));
+        readsAll
+            ? shared.ports().afterAllRounds().thenCompose(read -> settled(client, own))
+            : settled(client, own));
+  }
+
+  private BarrierAllowance allowance(Client client) {
+    return allowances.get(Math.floorMod(client.hashCode(), ALLOWANCES));
+  }
+
+  private CompletableFuture<Void> settled(Client client, SubscriptionRequests own) {
+    return CompletableFuture.allOf(
+        without(recent.get(client), own).stream()
+            .map(SubscriptionRequests::settled)
+            .toArray(CompletableFuture[]::new));
   }
 
   private static List<SubscriptionRequests> without(

@@ -28,7 +28,7 @@ final class SubscriptionRequests {
   private static final int AWAITED_MAX = 8;
 
   /** How long after its last subscription command a connection is expected to send another. */
-  private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Session session;
   private final Pipeline waiting;

@@ -138,6 +138,12 @@ final class ReplyBytes {
     open = NONE;
   }
 
+  void clear() {
+    close();
+    ready.clear();
+    length = 0;
+  }
+
   /** Removes and returns the first bytes, at most {@code most}. */
   byte[] take(int most) {
     close();

@@ -72,6 +72,11 @@ public final class ReplyWriter {
     return bytes.writeTo(channel);
   }
 
+  /** Drops the bytes that have not been sent. */
+  public void clear() {
+    bytes.clear();
+  }
+
   /** Removes and returns the next bytes, at most {@code most}. */
   public Bytes take(int most) {
     return Bytes.wrap(bytes.take(most));

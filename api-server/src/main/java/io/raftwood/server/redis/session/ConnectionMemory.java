@@ -19,7 +19,6 @@ public final class ConnectionMemory implements RequestMemory {
   private final ConnectionUser user;
   private final Reservation work;
   private long held;
-  private long input;
   private boolean closed;
 
   public ConnectionMemory(SharedContext shared, ConnectionUser user) {
@@ -62,22 +61,6 @@ public final class ConnectionMemory implements RequestMemory {
         : Optional.of(
             new RedisReply.Error(
                 "TRYAGAIN", "overloaded, nothing was done: too many large requests are in flight"));
-  }
-
-  /** Holds {@code bytes} for input that was read ahead, unless memory is getting short. */
-  public boolean holdInput(long bytes) {
-    long more = Math.max(0, bytes - input);
-    boolean there = more == 0 || budget.isMostlyFree() && acquire(more, Long.MAX_VALUE);
-    input += there ? more : 0;
-    return there;
-  }
-
-  /** Releases the memory for read-ahead input beyond {@code keptBytes}. */
-  public void releaseInput(long keptBytes) {
-    if (input > keptBytes) {
-      release(input - keptBytes);
-      input = keptBytes;
-    }
   }
 
   @Override

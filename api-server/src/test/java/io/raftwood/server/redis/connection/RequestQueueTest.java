@@ -287,7 +287,7 @@ class RequestQueueTest {
         backend,
         commands,
         new RedisMetrics(registry, () -> 1, new ExpiryCounts()),
-        new SubscriptionFence(() -> false));
+        new SubscriptionFence(http.shared(), () -> true));
   }
 
   private Session session(TestServer http) {

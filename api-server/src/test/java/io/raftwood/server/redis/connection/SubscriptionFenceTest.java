@@ -122,7 +122,7 @@ class SubscriptionFenceTest {
       RespClient listener = connect("anna");
       listener.ask("SUBSCRIBE", "old");
       listener.ask("UNSUBSCRIBE");
-      assertIsCountedThoughUnread(listener, "c" + i);
+      assertIsCountedThoughUnread(listener, "c" + i, 0);
     }
   }
 
@@ -132,17 +132,48 @@ class SubscriptionFenceTest {
     start(NEVER, TestServer.oneIoThread());
     for (int i = 0; i < 12; i++) {
       RespClient listener = connect("anna");
-      assertIsCountedThoughUnread(listener, "c" + i);
+      assertIsCountedThoughUnread(listener, "c" + i, 0);
       listener.endInput().rest();
     }
   }
 
-  private void assertIsCountedThoughUnread(RespClient listener, String channel) throws IOException {
+  /** The listener comes from a pool, so it has sent other requests before. */
+  @ParameterizedTest
+  @CsvSource({"4, 0", "4, 1", "1, 1"})
+  void aFirstSubscriptionGoesFirstOnAnyThreadAndBehindASelect(int threads, int database)
+      throws IOException {
+    start(NEVER, TestServer.settings().withIoThreads(threads));
+    for (int i = 0; i < 12; i++) {
+      RespClient listener = connect("anna");
+      listener.ask("GET", "k");
+      assertIsCountedThoughUnread(listener, "c" + i, database);
+      listener.endInput().rest();
+    }
+  }
+
+  @Test
+  void soDoesOneOnAConnectionThatIsNotAcceptedYet() throws IOException {
+    server = new TestRedis(TestServer.settings().withIoThreads(4), data);
+    try (RespClient publisher = server.connect()) {
+      publisher.ask("PING");
+      for (int i = 0; i < 100; i++) {
+        try (RespClient listener = server.connect()) {
+          listener.send(request("SUBSCRIBE", "c" + i));
+          assertThat(publisher.ask("PUBLISH", "c" + i, "m")).isEqualTo(":1\r\n");
+        }
+      }
+    }
+  }
+
+  private void assertIsCountedThoughUnread(RespClient listener, String channel, int database)
+      throws IOException {
     RespClient publisher = connect("anna");
+    String select = request("SELECT", "" + database);
+    publisher.send(select).reply();
     CompletableFuture<Void> sent = new CompletableFuture<>();
     server.occupyIoThread(listener, sent);
     try {
-      listener.send(request("SUBSCRIBE", channel));
+      listener.send((database == 0 ? "" : select) + request("SUBSCRIBE", channel));
       assertWaits(publisher, "PUBLISH " + channel + " m");
     } finally {
       sent.complete(null);
