@@ -10,6 +10,7 @@ import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.SentinelAnnouncements;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.Subscriptions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,12 @@ public final class SentinelCommands {
   /** Announces this node as the master to a subscriber, if an announcement is due. */
   public static void announce(Session session, NodeView view, ReplyWriter out) {
     Subscriptions own = session.subscriptions();
-    List<Topic> topics = SentinelAnnouncements.TOPICS.stream().filter(own::has).toList();
+    List<Topic> topics = new ArrayList<>(SentinelAnnouncements.TOPICS);
+    topics.removeIf(topic -> !own.has(topic));
+    if (own.has(SentinelAnnouncements.RECONFIGURE)
+        || SentinelAnnouncements.reconfiguresUnsubscribed(session)) {
+      topics.add(SentinelAnnouncements.RECONFIGURE);
+    }
     if (!topics.isEmpty()) {
       own.sentinel()
           .announce(view, host(session) + " " + port(session), topics)

@@ -143,7 +143,8 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     List<Topic> shared =
         topics.stream().filter(topic -> isShared(topic) && hasAccess(session)).toList();
     Subscriptions own = session.subscriptions();
-    if (SentinelAnnouncements.TOPICS.stream().anyMatch(topics::contains)) {
+    if (SentinelAnnouncements.TOPICS.stream().anyMatch(topics::contains)
+        || topics.contains(SentinelAnnouncements.RECONFIGURE)) {
       own.sentinel().hear(view.heard().get());
     }
     Reply confirmations = added(kind, topics, own);

@@ -52,7 +52,7 @@ public final class RedisConnection implements ClientConnection {
   /**
    * Serves {@code socket} as {@code session}.
    *
-   * @param announcer polled for Sentinel's events while the client listens
+   * @param announcer polled for Sentinel's events while the client takes them
    * @param unlist runs when the connection ends, at least once
    */
   public RedisConnection(
@@ -243,7 +243,7 @@ public final class RedisConnection implements ClientConnection {
       }
       calls.run();
       superviseBlocked();
-      if (session.transaction().isAwaited() || session.listens()) {
+      if (session.transaction().isAwaited() || session.takesAnnouncements()) {
         watch();
       }
       taken = flush();
@@ -341,7 +341,7 @@ public final class RedisConnection implements ClientConnection {
 
   private void look() {
     watched = false;
-    if (!socket.isClosed() && session.listens() && !session.isEnded()) {
+    if (!socket.isClosed() && session.takesAnnouncements() && !session.isEnded()) {
       announcer.accept(replies);
       proceed();
     }

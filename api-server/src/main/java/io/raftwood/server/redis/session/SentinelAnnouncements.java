@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
+import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,6 +31,13 @@ public final class SentinelAnnouncements {
           new Topic(Kind.PATTERN, SWITCH),
           new Topic(Kind.PATTERN, Bytes.utf8("[-+]switch-master")));
 
+  /**
+   * StackExchange.Redis is connected to all nodes, but keeps to one that hangs. A message on this
+   * channel makes it test them and choose again.
+   */
+  public static final Topic RECONFIGURE =
+      new Topic(Kind.CHANNEL, Bytes.utf8("__Booksleeve_MasterChanged"));
+
   /** Sentinel's channels. They are few, so unauthenticated clients cannot fill the memory. */
   private static final Pattern NAMES =
       Pattern.compile(
@@ -47,6 +55,12 @@ public final class SentinelAnnouncements {
   public static boolean isOfSentinel(Topic topic) {
     return topic.kind() != Kind.SHARD
         && NAMES.matcher(UnknownCommand.shown(topic.name())).matches();
+  }
+
+  /** Whether the client is StackExchange.Redis in RESP3, where it omits the subscription. */
+  public static boolean reconfiguresUnsubscribed(Session session) {
+    return session.protocol() != ReplyWriter.FIRST_VERSION
+        && session.library().startsWith("SE.Redis");
   }
 
   /** Records a query for the master {@code name}; if it failed, an announcement is due. */
@@ -74,6 +88,13 @@ public final class SentinelAnnouncements {
     due = false;
     // The old master's address comes first. It is not known, and clients go by the new one.
     Bytes message = Bytes.utf8(master + " " + address + " " + address);
-    return topics.stream().map(topic -> new Delivery(topic, SWITCH, message)).toList();
+    return topics.stream().map(topic -> delivery(topic, message)).toList();
+  }
+
+  /** Some versions of StackExchange.Redis look for the channel's name in the payload. */
+  private static Delivery delivery(Topic topic, Bytes message) {
+    return topic.equals(RECONFIGURE)
+        ? new Delivery(topic, topic.name(), topic.name())
+        : new Delivery(topic, SWITCH, message);
   }
 }

@@ -148,6 +148,11 @@ public final class Session {
     return subscriptions.count() > 0;
   }
 
+  /** Whether the client may be told of a failover. */
+  public boolean takesAnnouncements() {
+    return listens() || SentinelAnnouncements.reconfiguresUnsubscribed(this);
+  }
+
   /** Whether the client has subscribed in RESP2, where messages look like replies. */
   public boolean onlyListens() {
     return listens() && protocol == ReplyWriter.FIRST_VERSION;

@@ -8,6 +8,7 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,36 @@ class SentinelAnnouncementsTest {
       String message = "shop" + (" 127.0.0.1 " + server.port()).repeat(2);
       assertThat(client.reply()).isEqualTo(RespClient.request("message", SWITCH, message));
       assertThat(client.reply()).isEqualTo(RespClient.request("pmessage", "*", SWITCH, message));
+    }
+  }
+
+  @Test
+  void stackExchangeRedisIsToldToChooseAgainAndKeepsItsConnections() throws IOException {
+    String channel = "__Booksleeve_MasterChanged";
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient commands = server.connect();
+        RespClient otherLibrary = server.connect();
+        RespClient subscriber = server.connect();
+        RespClient resp3 = server.connect()) {
+      server.hears("a");
+      commands.ask("CLIENT", "SETINFO", "lib-name", "SE.Redis");
+      otherLibrary.ask("HELLO", "3");
+      otherLibrary.ask("SUBSCRIBE", "news");
+      subscriber.ask("SUBSCRIBE", channel);
+      resp3.ask("HELLO", "3");
+      resp3.ask("CLIENT", "SETINFO", "lib-name", "SE.Redis");
+
+      // A connection learns at its first poll which nodes there are, so one after another fails.
+      for (int i = 0; i < 1_000 && !resp3.awaitInput(Duration.ofMillis(50)); i++) {
+        server.hears("n" + i);
+      }
+      String message = RespClient.request("message", channel, channel);
+      assertThat(resp3.reply()).isEqualTo(">" + message.substring(1));
+      server.hears();
+
+      assertThat(subscriber.reply()).isEqualTo(message);
+      assertThat(commands.ask("PING")).isEqualTo("+PONG\r\n");
+      assertThat(otherLibrary.ask("PING")).isEqualTo("+PONG\r\n");
     }
   }
 
