@@ -131,8 +131,11 @@ class ClientFailoverIT {
     PlainHttp http = new PlainHttp(cluster);
     String put = "/admin/users/put?name=";
     assertThat(http.status(0, "POST", put + "root&roles=admin", "", "root")).isEqualTo(200);
-    assertThat(http.status(0, "POST", put + "app&roles=read,write", "root:root", "secret"))
-        .isEqualTo(200);
+    // go-redis 5 sends no user name.
+    for (String user : List.of("default", "app")) {
+      assertThat(http.status(0, "POST", put + user + "&roles=read,write", "root:root", "secret"))
+          .isEqualTo(200);
+    }
     for (int port : redisPorts) {
       Await.until(
           "the node knows the user",

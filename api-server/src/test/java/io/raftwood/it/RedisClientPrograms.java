@@ -51,12 +51,18 @@ final class RedisClientPrograms implements AutoCloseable {
       String jars = Files.readString(Path.of(LARGE, "class-path"));
       start("node-clients.cjs", ports, "env", "NODE_PATH=" + LARGE + "/node_modules", "node");
       start("LettuceAndSpring.java", ports, java, PackagedProgram.QUICK_COMPILER, "-cp", jars);
+      run("go-redis", ports, List.of(LARGE + "/go-redis"));
     }
   }
 
   private void start(String name, List<Integer> ports, String... interpreter) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(interpreter));
     arguments.add(SOURCES.resolve(name).toString());
+    run(name, ports, arguments);
+  }
+
+  private void run(String name, List<Integer> ports, List<String> command) throws IOException {
+    List<String> arguments = new ArrayList<>(command);
     ports.forEach(port -> arguments.add(port.toString()));
     ProcessBuilder builder = new ProcessBuilder(arguments);
     ProgramOutput printed = new ProgramOutput(builder, directory);

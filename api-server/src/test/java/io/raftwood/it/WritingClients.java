@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * The programs of {@code test/redis-clients/failover}, whose clients have the manual's settings and
  * no retries beside those of their library. A program takes the names of clients as arguments, and
  * finds ports in {@code SENTINELS} and {@code PROXY}. Each client increments a key again and again
- * as the user {@code app}, and prints {@code NAME BEGUN ENDED OUTCOME}: the times in milliseconds
- * since the epoch, and {@code ok} or the error.
+ * as the user {@code app} or {@code default}, and prints {@code NAME BEGUN ENDED OUTCOME}: the
+ * times in milliseconds since the epoch, and {@code ok} or the error.
  */
 final class WritingClients implements AutoCloseable {
   /** Where {@code test/redis-clients/install} has put the large clients; empty = left out. */
@@ -87,6 +87,7 @@ final class WritingClients implements AutoCloseable {
       start(List.of("node"), "writers.cjs", "node-redis-5");
       String jars = Files.readString(Path.of(LARGE, "class-path"));
       start(java(jars), "NettyWriters.java", "Lettuce", "Spring", "Redisson");
+      logs.put("go-redis", run(List.of(LARGE + "/go-writer", "go-redis")));
     }
   }
 
