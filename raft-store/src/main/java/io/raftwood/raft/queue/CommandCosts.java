@@ -46,9 +46,13 @@ public final class CommandCosts {
     }
 
     long nanos() {
+      return nanos(KindCost::nanos);
+    }
+
+    long nanos(ToLongFunction<KindCost> costs) {
       long sum = 0;
       for (Part part : parts) {
-        sum += part.cost().nanos();
+        sum += costs.applyAsLong(part.cost());
       }
       return sum;
     }

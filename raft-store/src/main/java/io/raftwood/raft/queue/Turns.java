@@ -2,12 +2,15 @@ package io.raftwood.raft.queue;
 
 import io.raftwood.raft.ProposalSettings;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * The commands that wait for an entry, and whose turn it is. They go in the order of arrival while
@@ -34,7 +37,6 @@ final class Turns {
   /** The candidates for an entry, in the order in which it takes them. */
   record Turn(Iterable<Proposal> commands, boolean overtakes) {}
 
-  /** Fixes a weight for sorting; estimates change meanwhile. */
   private record Weighed(Proposal proposal, long weight) {}
 
   Turns(LongSupplier nanoTime) {
@@ -78,7 +80,7 @@ final class Turns {
   private boolean exceedsTurn() {
     long sum = 0;
     for (Iterator<Proposal> all = waiting.iterator(); sum <= NANOS && all.hasNext(); ) {
-      sum += weight(all.next());
+      sum += weight(all.next(), KindCost::nanos);
     }
     return sum > NANOS;
   }
@@ -88,11 +90,14 @@ final class Turns {
    * only running it corrects that.
    */
   private List<Proposal> overtaking(Proposal oldest, boolean idle) {
-    long first = weight(oldest);
+    // Apply changes costs meanwhile, which must not reorder the commands of one kind.
+    Map<KindCost, Long> read = new HashMap<>();
+    ToLongFunction<KindCost> costs = kind -> read.computeIfAbsent(kind, KindCost::nanos);
+    long first = weight(oldest, costs);
     long below = idle && first > NANOS ? Long.MAX_VALUE : Math.min(first, NANOS);
     return waiting.stream()
         .filter(Proposal::mayOvertake)
-        .map(proposal -> new Weighed(proposal, weight(proposal)))
+        .map(proposal -> new Weighed(proposal, weight(proposal, costs)))
         .filter(one -> one.weight() < below && one.weight() != first)
         .sorted(Comparator.comparingLong(Weighed::weight))
         .map(Weighed::proposal)
@@ -100,8 +105,8 @@ final class Turns {
   }
 
   /** A command that fills an entry takes a turn to replicate, however quickly it is applied. */
-  private static long weight(Proposal proposal) {
+  private static long weight(Proposal proposal, ToLongFunction<KindCost> costs) {
     long least = proposal.bytes() > ProposalSettings.ENTRY_BYTES ? NANOS + 1 : 0;
-    return Math.max(least, proposal.cost.nanos());
+    return Math.max(least, proposal.cost.nanos(costs));
   }
 }
