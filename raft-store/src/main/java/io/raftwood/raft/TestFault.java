@@ -4,6 +4,9 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -14,7 +17,7 @@ import java.util.stream.Collectors;
 public enum TestFault {
   /** Every replica serves every read from its applied state, however stale. */
   STALE_READS,
-  /** The reads of a pipeline go to all their groups at once, in no order. */
+  /** The reads of a pipeline go to their groups independently, each with a random delay. */
   READS_UNORDERED,
   /** A command that is repeated under its idempotency key is applied again. */
   APPLY_TWICE,
@@ -59,7 +62,7 @@ public enum TestFault {
   SLOW_SPLITS,
   /** The same for a change of the slot rule. */
   SLOW_PINS,
-  /** The caches hold next to nothing, and memtables are flushed every few commits. */
+  /** The caches hold next to nothing, and memtables are flushed every other commit. */
   TINY_CACHES,
   /** A pin changes although stored keys would belong to another group. */
   PIN_UNCHECKED,
@@ -72,6 +75,8 @@ public enum TestFault {
 
   /** The system property that names them, with commas. */
   public static final String PROPERTY = "raftwood.test-faults";
+
+  private static final int READ_DELAY_MILLIS_MAX = 300;
 
   private static volatile Set<TestFault> present = parse(System.getProperty(PROPERTY, ""));
 
@@ -88,6 +93,17 @@ public enum TestFault {
   public static void afterApply(Command command) {
     if (APPLY_THROWS.active() && command.payload().toUtf8().contains("planted-exception")) {
       throw new IllegalStateException("planted by " + PROPERTY);
+    }
+  }
+
+  /** Runs {@code send}; for {@link #READS_UNORDERED} so late that writes can come between. */
+  public static void sendQueries(Runnable send) {
+    if (READS_UNORDERED.active()) {
+      CompletableFuture.delayedExecutor(
+              ThreadLocalRandom.current().nextInt(READ_DELAY_MILLIS_MAX), TimeUnit.MILLISECONDS)
+          .execute(send);
+    } else {
+      send.run();
     }
   }
 

@@ -218,7 +218,7 @@ final class RoutedBundle implements Bundle {
       queries.forEach(
           (reading, all) ->
               parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
-                  .forEach(this::ask));
+                  .forEach(part -> TestFault.sendQueries(() -> ask(part))));
     }
     // A caller that keeps the bundle must not retain large replies through it.
     commands.clear();

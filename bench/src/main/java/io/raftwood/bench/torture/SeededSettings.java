@@ -39,11 +39,14 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
   }
 
   /**
-   * These settings, adjusted to the number of workloads. Clients with short timeouts add requests
-   * faster than a restarted node serves them; with many, it never catches up on a small machine.
+   * These settings, adjusted to the load. Clients with short timeouts add requests faster than a
+   * restarted node serves them; with many workloads or cold reads, it never catches up on a small
+   * machine.
    */
-  SeededSettings forWorkloads(int workloads) {
-    return workloads > FEW_WORKLOADS ? new SeededSettings(servers, LONGEST_TIMEOUT) : this;
+  SeededSettings forLoad(int workloads, boolean coldReads) {
+    return workloads > FEW_WORKLOADS || coldReads
+        ? new SeededSettings(servers, LONGEST_TIMEOUT)
+        : this;
   }
 
   /** How long servers wait for a silent leader. */

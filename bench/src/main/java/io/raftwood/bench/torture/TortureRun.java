@@ -78,7 +78,7 @@ final class TortureRun {
       Consumer<String> progress) {
     this.plan = plan;
     this.seed = seed;
-    this.settings = SeededSettings.of(seed).forWorkloads(plan.workloads().size());
+    this.settings = SeededSettings.of(seed).forLoad(plan.workloads().size(), plan.coldReads());
     this.failovers = new FailoverCheck(settings.electionTimeout());
     this.command = command;
     this.directory = directory;

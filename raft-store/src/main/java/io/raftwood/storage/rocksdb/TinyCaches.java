@@ -11,9 +11,9 @@ final class TinyCaches {
   private static final boolean ACTIVE =
       System.getProperty("raftwood.test-faults", "").contains("tiny-caches");
 
-  private static final int BLOCK_CACHE_BYTES = 8 << 10;
-  private static final int ROW_HASHES = 8;
-  private static final int COMMITS_PER_FLUSH = 4;
+  private static final int BLOCK_CACHE_BYTES = 1 << 10;
+  private static final int ROW_HASHES = 4;
+  private static final int COMMITS_PER_FLUSH = 2;
 
   private TinyCaches() {}
 
