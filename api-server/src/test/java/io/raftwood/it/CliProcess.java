@@ -65,6 +65,10 @@ final class CliProcess {
     return String.join(",", all);
   }
 
+  ServerProcess process() {
+    return process;
+  }
+
   /** Whether it runs. */
   boolean running() {
     return process.running();

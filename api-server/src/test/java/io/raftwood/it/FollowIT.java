@@ -1,11 +1,13 @@
 package io.raftwood.it;
 
+import static io.raftwood.it.FollowedRedis.OVER_TLS;
 import static io.raftwood.it.FollowedRedis.REDIS_7;
 import static io.raftwood.it.FollowedRedis.REDIS_8;
 import static io.raftwood.it.FollowedRedis.VALKEY;
 import static io.raftwood.it.FollowedRedis.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.cli.follow.FollowDirectory;
 import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
@@ -52,7 +54,18 @@ class FollowIT {
   private static final String FIELD_CHANGES =
       """
       HEXPIRE h 9000 FIELDS 1 a; HEXPIRE h 9900 NX FIELDS 2 a b; HINCRBYFLOAT h a 1.5; HGETDEL h FIELDS 1 c
-      HSETEX h FNX EX 9000 FIELDS 1 pxat 1; HGETEX h PERSIST FIELDS 1 b; SET n 4 IFEQ 1500""";
+      HSETEX h FNX EX 9000 FIELDS 1 pxat 1; HGETEX h PERSIST FIELDS 1 b; SET n 4 IFEQ 1500
+      MSETEX 2 {e}1 1 {e}2 2 EX 9000 NX; MSETEX 1 {e}1 3 XX KEEPTTL; MSETEX 1 {e}3 1 EXAT 4000000000
+      MSETEX 1 {e}2 4""";
+
+  /** The group g has read 12 entries, and h has read 8 and acknowledged 3 and 6. */
+  private static final String ENTRY_DELETIONS =
+      """
+      EVAL "for i = 1, 15 do redis.call('xadd', 'q', i, 'f', 'v') end" 0; XGROUP CREATE q g 0; XGROUP CREATE q h 0
+      XREADGROUP GROUP g c COUNT 12 STREAMS q >; XREADGROUP GROUP h c COUNT 8 STREAMS q >; XACK q h 3 6; XACK q g 6
+      XACKDEL q g IDS 3 1 6 15; XACKDEL q g ACKED IDS 3 2 3 10; XACKDEL q g IDS 1 4-0 DELREF; XDELEX q IDS 2 5 14
+      XDELEX q ACKED IDS 3 6 7 13; XDELEX q DELREF IDS 2 5 8; XADD q KEEPREF MAXLEN 99 16 f v
+      XADD r 1 f v; XADD r 2 f v; XADD r 3 f v; XDELEX r ACKED IDS 1 2; XTRIM r MAXLEN 1 KEEPREF""";
 
   private static EmbeddedCluster cluster;
   private static int raftwood;
@@ -84,7 +97,7 @@ class FollowIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY})
+  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY + OVER_TLS})
   void allKindsOfChangesArrive(String name) throws IOException {
     start(name).send("SET {k}old v EX 9000", "HSET early f v");
     if (!name.equals(REDIS_7)) {
@@ -92,6 +105,9 @@ class FollowIT {
     }
     follow(0, ALL);
     redis.send((name.equals(REDIS_7) ? CHANGES : CHANGES + "\n" + FIELD_CHANGES).split("; |\n"));
+    if (name.equals(REDIS_8)) {
+      redis.send(ENTRY_DELETIONS.split("; |\n"));
+    }
     redis.send("CLIENT KILL TYPE replica", "RPUSH long" + " e".repeat(9000));
     for (String key : List.of("a", "s", "z", "h", "{l}1")) {
       redis.send(
@@ -101,7 +117,9 @@ class FollowIT {
 
     assertThat(redis.importing(5, ALL)).contains("another follower");
     finishAndVerify();
-    assertThat(follower.join()).contains("following: offset", "caught up");
+    assertThat(follower.join())
+        .contains("following: offset", "caught up")
+        .doesNotContain("warning");
   }
 
   @Test
@@ -156,7 +174,7 @@ class FollowIT {
       master.send(ACROSS_GROUPS);
       follower.join();
       assertThat(redis.importing(1, ALL + " --cross-group-writes --finish"))
-          .contains("must start over", "repl-backlog-size");
+          .contains("must start over", "another server");
       redis.send("REPLICAOF 127.0.0.1 " + master.port);
       assertThat(redis.importing(1, ALL + " --cross-group-writes")).contains("is a replica");
       Await.until(
@@ -246,6 +264,107 @@ class FollowIT {
     assertThat(redis.importing(1, ALL)).contains("left out cannot be followed", "name is empty");
     redis.send("DEL ''");
     assertThat(redis.importing(1, ALL + " --start-over")).contains("1 key of database 16");
+  }
+
+  @Test
+  void evictionsAreForeseenAndFailTheFinishOnlyAfterItsWork() throws IOException {
+    start(REDIS_7)
+        .send("CONFIG SET maxmemory 16mb maxmemory-policy volatile-lru", "SET lost v EX 9000");
+    assertThat(redis.importing(1, ALL))
+        .contains("evict keys", "repl-backlog-size", "--allow-eviction");
+    assertThat(redis.info("sync_full:")).isZero();
+    redis.send("CONFIG SET repl-backlog-size 1mb");
+    follow(1, ALL);
+    redis.send(
+        "CONFIG SET maxmemory 1",
+        "PING",
+        "CONFIG SET maxmemory 0",
+        "SET kept v PXAT 4000000000000");
+    assertThat(List.of(redis.importing(1, ALL + " --finish"), follower.join()))
+        .allSatisfy(
+            said ->
+                assertThat(said)
+                    .contains("has evicted 1 key", "caught up", "finished", "lacks up to 1 key"));
+    assertThat(send(raftwood, "PEXPIRETIME kept")).isEqualTo(":4000000000000");
+  }
+
+  @Test
+  void finishingRepeatsTheWarningsOfEarlierRunsAndNoticesAWriter() throws IOException {
+    start(REDIS_7)
+        .send(
+            "CONFIG SET maxmemory 16mb maxmemory-policy volatile-lru",
+            "SET lost v EX 9000",
+            "FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() end)\"");
+    follow(1, "--follow --allow-eviction");
+    assertThat(stopBy(ACROSS_GROUPS)).contains("may evict keys", "FCALL");
+    redis.send("CONFIG SET maxmemory 1", "PING", "CONFIG SET maxmemory 0", "SELECT 3", "SET k v");
+    follower =
+        CompletableFuture.supplyAsync(
+            () -> redis.importing(0, "--follow --finish --cross-group-writes"), FollowIT::inThread);
+    Await.until(
+        "it finishes",
+        LIMIT,
+        () -> {
+          redis.send("INCR orders");
+          return follower.isDone();
+        });
+    assertThat(follower.join())
+        .contains(
+            "may evict keys",
+            "FCALL",
+            "has evicted 1 key",
+            "1 key of database 3",
+            "still written to");
+  }
+
+  @Test
+  void redisDoesNotFailOverToTheFollower() throws IOException {
+    start(REDIS_7);
+    follow(0, ALL);
+    assertThat(redis.send("INCR n", "WAIT 1 0")).isEqualTo(":1");
+    // The write waits until the failover has given up.
+    assertThat(redis.send("FAILOVER TIMEOUT 300", "INCR n")).isEqualTo(":2");
+    finishAndVerify();
+    follower.join();
+  }
+
+  @Test
+  @Tag("release")
+  void redisShutsDownWithoutWaitingForItsTimeout() throws IOException {
+    start(REDIS_7).send("CONFIG SET shutdown-timeout 9000");
+    follow(3, ALL);
+    try (RespClient client = new RespClient(redis.port)) {
+      client.send("SHUTDOWN\r\n");
+      Path log = directory.resolve(redis.port + "/log");
+      Await.until("it exits", LIMIT, () -> Files.readString(log).contains("ready to exit"));
+    }
+    assertThat(redis.importing(0, ALL + " --finish --force")).contains("finished");
+  }
+
+  /** As in SENTINEL FAILOVER, the old master learns of the new one only later. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void itLeavesADeposedMasterUnlessThatHasTakenWrites(boolean written) throws IOException {
+    try (FollowedRedis master = start(REDIS_7)) {
+      follow(1, ALL);
+      start(REDIS_7).send("REPLICAOF 127.0.0.1 " + master.port);
+      master.send("SELECT 2", "INCR n", "WAIT 2 0");
+      redis.send("REPLICAOF NO ONE", "SELECT 2", "INCR n");
+      master.send(written ? "INCR lost" : "PUBLISH __sentinel__:hello x", "WAIT 1 0");
+      master.send(
+          "CONFIG SET masterauth wrong",
+          "REPLICAOF 127.0.0.1 " + redis.port,
+          "CLIENT KILL TYPE replica");
+      assertThat(follower.join()).contains("its master, 127.0.0.1:" + redis.port);
+    }
+    if (written) {
+      assertThat(redis.importing(1, ALL))
+          .contains("must start over", "lost in a failover")
+          .doesNotContain("backlog");
+    } else {
+      finishAndVerify();
+    }
+    assertThat(redis.info("sync_full:")).isZero();
   }
 
   private FollowedRedis start(String name) throws IOException {

@@ -1,5 +1,6 @@
 package io.raftwood.it;
 
+import static io.raftwood.it.FollowedRedis.OVER_TLS;
 import static io.raftwood.it.FollowedRedis.REDIS_7;
 import static io.raftwood.it.FollowedRedis.REDIS_8;
 import static io.raftwood.it.FollowedRedis.VALKEY;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +91,7 @@ class FollowUnderFaultsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY})
+  @ValueSource(strings = {REDIS_7, REDIS_8, VALKEY, REDIS_8 + OVER_TLS})
   void nothingIsLostOrAppliedTwice(String name) throws Exception {
     Set<String> done = new HashSet<>();
     int survivor;
@@ -130,6 +133,21 @@ class FollowUnderFaultsIT {
             return done.size() == ticks.get();
           },
           worker::toString);
+    }
+  }
+
+  @Test
+  void writesThatHaveArrivedOverTlsShareASync() throws Exception {
+    try (FollowedRedis redis = new FollowedRedis(REDIS_7 + OVER_TLS, cluster, directory)) {
+      follower = CliProcess.start(cluster, directory, redis.arguments("--follow"));
+      Await.until("it follows", LIMIT, () -> follower.text().contains("following:"));
+      redis.send("SET counter:0 0", "WAIT 1 0");
+      follower.process().pause();
+      redis.send(Collections.nCopies(1000, "INCR counter:0").toArray(String[]::new));
+      redis.send("CONFIG RESETSTAT");
+      follower.process().resume();
+      Await.until("all are applied", LIMIT, () -> count(ports.get(0)) == 1000);
+      assertThat(redis.info("cmdstat_replconf:calls=")).isLessThan(300);
     }
   }
 

@@ -50,9 +50,7 @@ public final class ChangeLog {
   public void append(byte[] bytes, int count) throws IOException {
     if (segments.isEmpty() || end - segments.last() >= SEGMENT_BYTES) {
       Files.createFile(file(end));
-      try (FileChannel parent = FileChannel.open(directory)) {
-        parent.force(true);
-      }
+      syncDirectory();
       segments.add(end);
     }
     try (FileChannel out = FileChannel.open(file(segments.last()), StandardOpenOption.APPEND)) {
@@ -66,6 +64,21 @@ public final class ChangeLog {
   public void dropBefore(long offset) throws IOException {
     while (segments.headSet(offset, true).size() > 1) {
       Files.delete(file(segments.pollFirst()));
+    }
+  }
+
+  /** Empties the log, which then goes on at {@code offset}. No thread may be appending. */
+  public void restartAt(long offset) throws IOException {
+    while (!segments.isEmpty()) {
+      Files.delete(file(segments.pollLast()));
+    }
+    syncDirectory();
+    end = offset;
+  }
+
+  private void syncDirectory() throws IOException {
+    try (FileChannel parent = FileChannel.open(directory)) {
+      parent.force(true);
     }
   }
 

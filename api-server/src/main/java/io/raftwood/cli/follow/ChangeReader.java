@@ -114,15 +114,15 @@ final class ChangeReader {
 
   private Optional<SourceChange.Write> writeOf(List<Bytes> rewritten) {
     List<Bytes> command = new ArrayList<>(rewritten);
-    String verb = command.get(0).toUtf8();
     for (int at : Footprint.databasePositions(CommandTable.flags(command), command)) {
       command.set(
           at,
           Bytes.utf8(scope.databases().get((int) Arguments.number(command.get(at))).toString()));
     }
     int target = scope.databases().get(database);
+    List<Bytes> known = CommandRewriter.withSameKeys(command);
     RedisCommand parsed =
-        CommandTable.parse(verb, command, target)
+        CommandTable.parse(known.get(0).toUtf8(), known, target)
             .orElseThrow(() -> RedisSyntaxException.of("Raftwood does not have this command"));
     List<DatabaseKey> keys = Footprint.of(parsed).keys();
     long matching = keys.stream().filter(key -> scope.pattern().matches(key.name())).count();

@@ -28,6 +28,9 @@ final class CommandRewriter {
 
   private static final Set<String> ZADD_OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
 
+  /** Their effect depends on the stream, so {@code apply.lua} makes them of other commands. */
+  private static final Set<String> EMULATED = Set.of("xdelex", "xackdel");
+
   private CommandRewriter() {}
 
   /**
@@ -42,11 +45,17 @@ final class CommandRewriter {
       case "pexpireat", "hpexpireat" -> command.set(2, held(command.get(2)));
       case "set" -> rewriteOptions(command, 3);
       case "hsetex" -> rewriteOptions(command, 2);
-      case "xadd", "xtrim" -> dropLimit(command);
+      case "xadd", "xtrim" -> rewriteTrim(command);
       case "hgetdel" -> {
         // Valkey replicates it unchanged, and its reply has a limit.
         command.subList(2, 4).clear();
         return divided("hdel", command);
+      }
+      case "msetex" -> {
+        return settingEach(command);
+      }
+      case "xdelex", "xackdel" -> {
+        return deletingEntries(verb, command);
       }
       case "restore", "restore-asking" -> {
         return restoring(command);
@@ -58,6 +67,42 @@ final class CommandRewriter {
               "its effect depends on the source's clock");
     }
     return divided(verb, command);
+  }
+
+  /** A command that the cluster knows, with the keys of the {@code rewritten} one. */
+  static List<Bytes> withSameKeys(List<Bytes> rewritten) {
+    return EMULATED.contains(rewritten.get(0).toUtf8())
+        ? RespCodec.command("del", rewritten.get(1))
+        : rewritten;
+  }
+
+  private static List<List<Bytes>> settingEach(List<Bytes> command) {
+    int end = 2 + 2 * (int) Arguments.number(command.get(1));
+    rewriteOptions(command, end);
+    List<List<Bytes>> sets = pieces("set", command.subList(1, end), 1, 2);
+    sets.forEach(set -> set.addAll(command.subList(end, command.size())));
+    return sets;
+  }
+
+  /** The form that {@code apply.lua} takes: key, group if any, mode, and complete IDs. */
+  private static List<List<Bytes>> deletingEntries(String verb, List<Bytes> command) {
+    int mode = verb.equals("xackdel") ? 3 : 2;
+    List<Bytes> plain = new ArrayList<>(command.subList(0, mode));
+    plain.add(Bytes.utf8("keepref"));
+    for (Iterator<Bytes> options = command.listIterator(mode); options.hasNext(); ) {
+      Bytes option = options.next();
+      switch (Arguments.lower(option)) {
+        case "keepref", "delref", "acked" -> plain.set(mode, Bytes.utf8(Arguments.lower(option)));
+        case "ids" -> {
+          for (long left = Arguments.number(options.next()); left > 0; left--) {
+            String id = options.next().toUtf8();
+            plain.add(Bytes.utf8(id.contains("-") ? id : id + "-0"));
+          }
+        }
+        default -> throw unexpected(option);
+      }
+    }
+    return pieces(verb, plain, mode + 1, ARGUMENTS_MAX);
   }
 
   private static List<List<Bytes>> divided(String verb, List<Bytes> command) {
@@ -116,23 +161,32 @@ final class CommandRewriter {
         }
         case "keepttl" -> tail.add(option);
         case "pxat" -> tail.addAll(List.of(option, held(options.next())));
+        case "exat" ->
+            tail.addAll(
+                RespCodec.command(
+                    "pxat", HeldExpiry.hold(1000 * Arguments.number(options.next()))));
         case "fields" -> {
           Bytes count = options.next();
           tail.addAll(List.of(option, count));
           Stream.generate(options::next).limit(2 * Arguments.number(count)).forEach(tail::add);
         }
-        default -> throw RedisSyntaxException.of("unexpected option " + Arguments.shown(option));
+        default -> throw unexpected(option);
       }
     }
   }
 
-  /** Redis makes an approximate trim exact, but leaves its {@code LIMIT}, which is then invalid. */
-  private static void dropLimit(List<Bytes> command) {
+  /**
+   * Redis makes an approximate trim exact, but leaves its {@code LIMIT}, which is then invalid.
+   * {@code KEEPREF} is the default.
+   */
+  private static void rewriteTrim(List<Bytes> command) {
     int at = 2;
-    while (at + 1 < command.size()) {
+    while (at < command.size()) {
       switch (Arguments.lower(command.get(at))) {
         case "nomkstream" -> at++;
         case "maxlen", "minid" -> at += command.get(at + 1).toUtf8().equals("=") ? 3 : 2;
+        case "keepref" -> command.remove(at);
+        case "delref", "acked" -> throw unexpected(command.get(at));
         case "limit" -> command.subList(at, at + 2).clear();
         default -> at = command.size();
       }
@@ -173,6 +227,10 @@ final class CommandRewriter {
 
   private static Bytes held(Bytes millis) {
     return Bytes.utf8(Long.toString(HeldExpiry.hold(Math.max(1, Arguments.number(millis)))));
+  }
+
+  private static RedisSyntaxException unexpected(Bytes option) {
+    return RedisSyntaxException.of("unexpected option " + Arguments.shown(option));
   }
 
   private static void require(boolean possible, String otherwise) {

@@ -1,14 +1,16 @@
 package io.raftwood.cli.follow;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 
 /** A follower's files. Its lock admits one process, which another can ask to finish. */
 public final class FollowDirectory implements AutoCloseable {
@@ -25,7 +27,11 @@ public final class FollowDirectory implements AutoCloseable {
     Files.createDirectories(
         path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     lock =
-        FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel.open(
+            path.resolve(LOCK),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE);
   }
 
   public Path path() {
@@ -62,11 +68,23 @@ public final class FollowDirectory implements AutoCloseable {
   }
 
   /**
-   * Tells the process that has asked to finish whether all changes are applied. That process has
-   * the lock file open, and so can read it even after the directory is gone.
+   * Tells the process that has asked to finish that all changes are applied, with a line of {@code
+   * report}. That process has the lock file open, and so can read it even after the directory is
+   * gone.
    */
-  public void setCaughtUp(boolean caughtUp) throws IOException {
-    lock.truncate(0).write(ByteBuffer.allocate(caughtUp ? 1 : 0));
+  public void setCaughtUp(String report) throws IOException {
+    lock.write(StandardCharsets.UTF_8.encode(report + "\n"), lock.size());
+  }
+
+  public void clearCaughtUp() throws IOException {
+    lock.truncate(0);
+  }
+
+  /** The last complete report. */
+  public Optional<String> report() throws IOException {
+    byte[] all = Channels.newInputStream(lock.position(0)).readAllBytes();
+    String text = new String(all, StandardCharsets.UTF_8);
+    return text.substring(0, text.lastIndexOf('\n') + 1).lines().reduce((earlier, later) -> later);
   }
 
   public boolean isCaughtUp() throws IOException {

@@ -129,6 +129,11 @@ public final class GroupCheckpoints {
     return keys.floorKey(key.placement(rule));
   }
 
+  /** The offset after the last write that any group has. */
+  public long lastWrite() {
+    return groups().stream().mapToLong(this::offset).max().orElseThrow();
+  }
+
   long offset(int group) {
     return offsets.getLongValue(Integer.toString(group));
   }

@@ -26,14 +26,19 @@ record SourceChange(long end, String name, List<Write> writes, Set<Integer> flus
           database, RespCodec.command("del", key), List.of(new DatabaseKey(database, key)));
     }
 
+    String verb() {
+      return arguments.get(0).toUtf8();
+    }
+
     boolean isDeletion() {
-      return arguments.get(0).toUtf8().equals("del");
+      return verb().equals("del");
     }
   }
 
   static String nameOf(List<Bytes> command) {
     String name = Arguments.shown(command.get(0)).toUpperCase(Locale.ROOT);
-    return command.size() == 1 ? name : name + " '" + Arguments.shown(command.get(1)) + "'";
+    int key = name.equals("MSETEX") ? 2 : 1;
+    return command.size() <= key ? name : name + " '" + Arguments.shown(command.get(key)) + "'";
   }
 
   static CommandFailedException refusal(String name, String token, String why) {

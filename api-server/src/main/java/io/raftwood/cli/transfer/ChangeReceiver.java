@@ -18,20 +18,28 @@ final class ChangeReceiver implements AutoCloseable {
   private static final long PAUSE_NANOS = 250_000_000;
 
   private final Supplier<RedisSource> source;
+  private final SourceMonitor monitor;
   private final ChangeLog log;
   private final Consumer<String> newHistory;
-  private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+  private CompletableFuture<OptionalLong> running =
+      CompletableFuture.completedFuture(OptionalLong.empty());
   private volatile Optional<ReplicaLink> link = Optional.empty();
   private volatile String history;
   private volatile String outage = "";
   private volatile boolean closed;
+  private String writes = "";
 
   /**
    * {@code newHistory} gets the ID after a failover, before any change of the new master is logged.
    */
   ChangeReceiver(
-      Supplier<RedisSource> source, ChangeLog log, String history, Consumer<String> newHistory) {
+      Supplier<RedisSource> source,
+      SourceMonitor monitor,
+      ChangeLog log,
+      String history,
+      Consumer<String> newHistory) {
     this.source = source;
+    this.monitor = monitor;
     this.log = log;
     this.history = history;
     this.newHistory = newHistory;
@@ -42,20 +50,24 @@ final class ChangeReceiver implements AutoCloseable {
     link = first;
     outage = first.isPresent() ? "" : "connecting";
     running =
-        CompletableFuture.runAsync(this::run, task -> new Thread(task, "follow-receiver").start());
+        CompletableFuture.supplyAsync(
+            this::run, task -> new Thread(task, "follow-receiver").start());
   }
 
-  private void run() {
+  private OptionalLong run() {
     while (!closed) {
       try (ReplicaLink open = link.isPresent() ? link.get() : connect()) {
         if (!outage.isEmpty() && !closed) {
-          open.resume(history, log.end());
+          OptionalLong divergence = open.resume(history, log.end());
+          if (divergence.isPresent()) {
+            return divergence;
+          }
           newHistory.accept(open.history());
           history = open.history();
           outage = "";
         }
         if (!closed) {
-          open.receive(log);
+          open.receive(log, monitor::isShuttingDown);
         }
       } catch (IOException e) {
         outage = TextLines.describe(e);
@@ -63,6 +75,7 @@ final class ChangeReceiver implements AutoCloseable {
         LockSupport.parkNanos(closed ? 0 : PAUSE_NANOS);
       }
     }
+    return OptionalLong.empty();
   }
 
   private ReplicaLink connect() throws IOException {
@@ -86,15 +99,27 @@ final class ChangeReceiver implements AutoCloseable {
    * The source's offset at this moment; empty while its history is not the one that is received.
    */
   OptionalLong sourceOffset() {
-    try (RedisSource redis = source.get()) {
-      return new RedisInfo(redis).offsetIn(history);
+    RedisInfo info = monitor.ask();
+    writes = info.writes();
+    return info.offsetIn(history);
+  }
+
+  /** Whether the source is known to have counted a write since {@link #sourceOffset}. */
+  boolean sourceHasNewWrites() {
+    try {
+      return monitor.ask().hasWritesSince(writes);
+    } catch (CommandFailedException gone) {
+      return false;
     }
   }
 
-  /** Throws what has ended the thread. */
-  void check() {
+  /**
+   * Throws what has ended the thread. If it has ended because a new master lacks the end of the
+   * log, returns the last offset that they share.
+   */
+  OptionalLong check() {
     try {
-      running.getNow(null);
+      return running.getNow(OptionalLong.empty());
     } catch (CompletionException e) {
       throw e.getCause() instanceof CommandFailedException failure ? failure : e;
     }
@@ -104,6 +129,6 @@ final class ChangeReceiver implements AutoCloseable {
   public void close() {
     closed = true;
     link.ifPresent(ReplicaLink::close);
-    running.exceptionally(failure -> null).join();
+    running.exceptionally(failure -> OptionalLong.empty()).join();
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.cli.follow.ChangeApplier;
 import io.raftwood.cli.follow.ChangeLog;
 import io.raftwood.cli.follow.ClusterCalls;
 import io.raftwood.cli.follow.FollowLag;
+import io.raftwood.cli.follow.GroupCheckpoints;
 import io.raftwood.cli.follow.StreamPosition;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class FollowLoop {
   private final Supplier<ChangeApplier> appliers;
   private final ProgressLine line;
   private final Duration timeout;
-  private final FollowLag lag = new FollowLag();
+  private final FollowLag lag;
   private Optional<ChangeApplier> applier = Optional.empty();
   private OptionalLong goal = OptionalLong.empty();
   private boolean finishing;
@@ -42,19 +43,21 @@ final class FollowLoop {
       ChangeLog log,
       ChangeReceiver receiver,
       Supplier<ChangeApplier> appliers,
+      FollowLag lag,
       ProgressLine line,
       Duration timeout) {
     this.state = state;
     this.log = log;
     this.receiver = receiver;
     this.appliers = appliers;
+    this.lag = lag;
     this.line = line;
     this.timeout = timeout;
   }
 
   void run(BooleanSupplier askedToFinish) throws IOException {
     while (applier.isEmpty() || state.position().offset() < goal.orElse(Long.MAX_VALUE)) {
-      receiver.check();
+      OptionalLong divergence = receiver.check();
       if (!finishing && askedToFinish.getAsBoolean()) {
         finishing = true;
         progressNanos = System.nanoTime();
@@ -63,15 +66,18 @@ final class FollowLoop {
         goal = receiver.sourceOffset();
       }
       try {
-        step();
+        step(divergence);
       } catch (CommandFailedException e) {
         recover(e);
       }
     }
   }
 
-  private void step() throws IOException {
+  private void step(OptionalLong divergence) throws IOException {
     boolean advanced = round();
+    if (!advanced && divergence.isPresent()) {
+      rewindTo(divergence.getAsLong());
+    }
     if (advanced || !finishing) {
       progressNanos = System.nanoTime();
     } else if (isOverdue()) {
@@ -81,6 +87,31 @@ final class FollowLoop {
     String outage = receiver.outage();
     show(outage.isEmpty() ? "" : "; waiting for the source: " + outage);
     TransferProgress.pause(advanced ? 0 : IDLE_NANOS);
+  }
+
+  /**
+   * A deposed master goes on sending pings and Sentinel's messages, which can be dropped. The whole
+   * log has been applied, so the checkpoints tell if there was more, and no late request can add to
+   * it.
+   */
+  private void rewindTo(long shared) throws IOException {
+    if (Math.max(state.snapshotOffset(), applier.orElseThrow().checkpoints().lastWrite())
+        > shared) {
+      throw GroupCheckpoints.mustStartOver(
+          "the cluster has changes after offset "
+              + shared
+              + " that Redis has lost in a failover or restart");
+    }
+    // In this order, a run after a crash finds the same divergence, or none.
+    state.save();
+    log.dropBefore(state.position().offset());
+    log.restartAt(shared);
+    // A new master selects a database before its first write.
+    state.advanceTo(new StreamPosition(shared, 0));
+    state.save();
+    lag.reset();
+    goal = OptionalLong.empty();
+    receiver.start(Optional.empty());
   }
 
   /** Returns whether the log had a complete change to apply. */

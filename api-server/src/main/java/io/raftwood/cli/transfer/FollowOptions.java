@@ -34,9 +34,7 @@ final class FollowOptions {
 
   /** Refuses contradictions; {@code possible} says whether the other options allow following. */
   void requireFit(boolean possible) {
-    require(
-        !enabled || possible,
-        "--follow is for redis://, without --verify, --overwrite or --allow-eviction");
+    require(!enabled || possible, "--follow is for redis://, without --verify or --overwrite");
     require(
         enabled || !(finish || startOver || crossGroupWrites),
         "--finish, --start-over and --cross-group-writes need --follow");

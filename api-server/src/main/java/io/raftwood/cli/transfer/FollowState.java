@@ -17,6 +17,7 @@ final class FollowState {
   private static final String WHAT = "what";
   private static final String PHASE = "phase";
   private static final String OFFSET = "offset";
+  private static final String SNAPSHOT = "snapshot";
   private static final String DATABASE = "database";
   private static final String INCOMPLETE = "incomplete";
 
@@ -41,6 +42,8 @@ final class FollowState {
     json.putIfAbsent(ID, Long.toHexString(new SecureRandom().nextLong()));
     json.putIfAbsent(PHASE, Phase.NEW.name());
     json.putIfAbsent(WHAT, what);
+    // An upper bound, for the state of version 1.1.0.
+    json.putIfAbsent(SNAPSHOT, json.getLongValue(OFFSET));
     if (!what.equals(json.getString(WHAT))) {
       throw new CommandFailedException(
           ExitCode.FAILED,
@@ -65,6 +68,15 @@ final class FollowState {
   /** All groups have the changes before it; some may have more. */
   StreamPosition position() {
     return new StreamPosition(json.getLongValue(OFFSET), json.getIntValue(DATABASE));
+  }
+
+  long snapshotOffset() {
+    return json.getLongValue(SNAPSHOT);
+  }
+
+  void beginAt(long snapshotOffset) {
+    json.put(SNAPSHOT, snapshotOffset);
+    advanceTo(new StreamPosition(snapshotOffset, 0));
   }
 
   void advanceTo(StreamPosition position) {

@@ -153,7 +153,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private void requireFit(Optional<RedisAddress> redis, boolean rdb) {
     from.requireFit(redis, rdb);
-    follow.requireFit(redis.isPresent() && !verify && !overwrite && !from.allowsEviction());
+    follow.requireFit(redis.isPresent() && !verify && !overwrite);
     if (verify && (overwrite || redis.isEmpty() && !rdb)) {
       throw CommandFailedException.usage(
           "--verify is for redis:// or an RDB file, without --overwrite");

@@ -13,10 +13,11 @@ import io.raftwood.cli.follow.ChangeLog;
 import io.raftwood.cli.follow.ClusterCalls;
 import io.raftwood.cli.follow.FinishSignal;
 import io.raftwood.cli.follow.FollowDirectory;
+import io.raftwood.cli.follow.FollowLag;
 import io.raftwood.cli.follow.FollowScope;
 import io.raftwood.cli.follow.GroupCheckpoints;
 import io.raftwood.cli.follow.HeldExpiry;
-import io.raftwood.cli.follow.StreamPosition;
+import io.raftwood.cli.follow.LateWrites;
 import io.raftwood.cli.text.ProgressLine;
 import io.raftwood.cli.transfer.FollowState.Phase;
 import io.raftwood.level.Feature;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,7 +40,9 @@ import java.util.function.UnaryOperator;
  * CommandFailedException}.
  */
 final class RedisFollow {
-  private static final long POLL_NANOS = 20_000_000;
+  /** How long it watches for a writer before it lets clients switch. */
+  private static final long WATCH_NANOS = 1_000_000_000;
+
   private static final String WAYS_ON =
       "Following has not finished, and no copied key expires. Run the command again: unchanged to resume, with"
           + " --start-over to copy anew, or with --finish --force to keep what has arrived.";
@@ -58,6 +62,8 @@ final class RedisFollow {
   private final Display display;
   private final int timeoutSeconds;
   private final FinishSignal signal = new FinishSignal();
+  private final FollowLag lag = new FollowLag();
+  private final FollowWarnings warnings;
   private FollowDirectory directory;
   private FollowState state;
 
@@ -80,6 +86,7 @@ final class RedisFollow {
             from.databases(address).mapping(),
             new GlobPattern(Bytes.utf8(from.pattern())),
             options.crossGroupWrites);
+    this.warnings = new FollowWarnings(from.databases(address), from.allowsEviction(), this::warn);
   }
 
   /** Keeps its files in the directory {@code path}. */
@@ -99,6 +106,7 @@ final class RedisFollow {
           } finally {
             display.lag().end();
           }
+          warnings.requireNoLoss();
         },
         session::warn);
   }
@@ -117,46 +125,18 @@ final class RedisFollow {
 
   /** Takes the lock. Returns false if its holder has finished on request. */
   private boolean takeOver() throws IOException {
-    if (options.finish && !Files.exists(directory.state())) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          directory.tryLock()
-              ? "there is nothing to finish in "
-                  + directory.path()
-                  + ": give the follower's --state"
-              : "the follower is still receiving the snapshot");
+    if (options.finish) {
+      return new FinishRequest(directory, warnings, this::announceSwitch).takeOver();
     }
-    if (directory.tryLock()) {
-      return true;
-    }
-    if (!options.finish) {
+    if (!directory.tryLock()) {
       throw new CommandFailedException(
           ExitCode.CONFLICT, "another follower is using " + directory.path());
     }
-    directory.askToFinish();
-    boolean announced = false;
-    while (!directory.tryLock()) {
-      if (!announced && directory.isCaughtUp()) {
-        announceSwitch();
-        announced = true;
-      }
-      TransferProgress.pause(POLL_NANOS);
-    }
-    if (Files.exists(directory.state())) {
-      return true;
-    }
-    if (!directory.isCaughtUp()) {
-      throw new CommandFailedException(
-          ExitCode.FAILED, "the follower has ended without catching up: see its output");
-    }
-    if (!announced) {
-      announceSwitch();
-    }
-    return false;
+    return true;
   }
 
   private void runPhases() throws IOException {
-    directory.setCaughtUp(false);
+    directory.clearCaughtUp();
     String what = ClusterSummary.ask(session).id() + " " + scope.databases() + " " + from.pattern();
     state = new FollowState(directory, what);
     // From the release on, the keys may be in use.
@@ -166,21 +146,49 @@ final class RedisFollow {
       state = new FollowState(directory, what);
     }
     if (state.phase() == Phase.NEW) {
-      begin();
-    } else if (state.phase() != Phase.RELEASING) {
-      session.warn("raftwood: resuming according to " + directory.path());
-      follow(Optional.empty());
+      prepare();
     }
+    warnings.keepIn(new TransferState(directory.path().resolve("warnings")));
+    try (SourceMonitor monitor = new SourceMonitor(this::connect, this::observe)) {
+      switch (state.phase()) {
+        case NEW -> begin(monitor);
+        case RELEASING -> release(() -> false);
+        default -> resume(monitor);
+      }
+    }
+    if (!state.isIncomplete()) {
+      directory.setCaughtUp(warnings.report());
+    }
+    directory.clear();
+  }
+
+  private void observe(RedisInfo info) {
+    info.offsetIn(state.history()).ifPresent(offset -> lag.sourceAt(offset, System.nanoTime()));
+    warnings.observe(info);
+  }
+
+  private void release(BooleanSupplier writtenTo) throws IOException {
+    state.enter(Phase.RELEASING);
     // Without its checkpoint, a late request does nothing.
     remove(0, GroupCheckpoints.pattern(state.id()), UnaryOperator.identity());
+    warnings.repeat();
+    warnIf(writtenTo);
     if (state.isIncomplete()) {
       say("ended by force: the cluster may lack changes of the source. Restoring expiries");
     } else {
-      directory.setCaughtUp(true);
+      directory.setCaughtUp(warnings.report());
       announceSwitch();
     }
     ExpiryRelease.run(cluster, scope, display.pace());
-    directory.clear();
+    warnIf(writtenTo);
+  }
+
+  private void warnIf(BooleanSupplier writtenTo) {
+    if (writtenTo.getAsBoolean()) {
+      warnings.add(
+          "Redis is still written to: the cluster lacks the changes after offset "
+              + state.position().offset());
+    }
   }
 
   private void announceSwitch() {
@@ -189,7 +197,7 @@ final class RedisFollow {
 
   private void discard() throws IOException {
     // The copy may be all that is left of a source that is gone.
-    connect().close();
+    requireSource();
     state.enter(Phase.DISCARDING);
     remove(0, GroupCheckpoints.pattern(state.id()), UnaryOperator.identity());
     scope
@@ -204,7 +212,7 @@ final class RedisFollow {
         database, pattern, names -> new TargetKeys(session).remove(database, filter.apply(names)));
   }
 
-  private void begin() throws IOException {
+  private void prepare() throws IOException {
     if (!new TargetKeys(session).has(Feature.FIELD_EXPIRY.level())) {
       throw new CommandFailedException(
           ExitCode.FAILED,
@@ -213,13 +221,35 @@ final class RedisFollow {
               + "; 'raftwood admin level' says what is missing");
     }
     scope.databases().values().forEach(this::requireEmpty);
+    requireSource();
     directory.clear();
+  }
+
+  private void requireSource() {
+    try (RedisSource redis = connect()) {
+      RedisHeadroom.requireForBacklog(redis, from.allowsEviction());
+    }
+  }
+
+  private void begin(SourceMonitor monitor) throws IOException {
+    // Evictions count from before the snapshot.
+    monitor.ask();
+    monitor.start();
     try (ReplicaLink link = new ReplicaLink(connect())) {
-      state.advanceTo(new StreamPosition(link.download(directory.snapshot(), display.pace()), 0));
+      state.beginAt(link.download(directory.snapshot(), display.pace()));
+      lag.sourceAt(state.snapshotOffset(), System.nanoTime());
       state.saveHistory(link.history());
       state.enter(Phase.COPYING);
-      follow(Optional.of(link));
+      follow(monitor, Optional.of(link));
     }
+  }
+
+  private void resume(SourceMonitor monitor) throws IOException {
+    session.warn("raftwood: resuming according to " + directory.path());
+    if (!options.force) {
+      monitor.start();
+    }
+    follow(monitor, Optional.empty());
   }
 
   /** A change has the same effect as in the source only if it meets the same data. */
@@ -250,28 +280,32 @@ final class RedisFollow {
     }
   }
 
-  private void follow(Optional<ReplicaLink> link) throws IOException {
+  private void follow(SourceMonitor monitor, Optional<ReplicaLink> link) throws IOException {
     ChangeLog log = new ChangeLog(directory.path(), state.position().offset());
     try (ChangeReceiver receiver =
-        new ChangeReceiver(this::connect, log, state.history(), state::saveHistory)) {
+        new ChangeReceiver(this::connect, monitor, log, state.history(), state::saveHistory)) {
       FollowLoop loop =
           new FollowLoop(
               state,
               log,
               receiver,
               () -> new ChangeApplier(cluster, scope, state.checkpoints(cluster, scope)),
+              lag,
               display.lag(),
               Duration.ofSeconds(timeoutSeconds));
       if (options.force) {
         salvage(loop);
+        release(() -> false);
       } else {
         receiver.start(link);
         copy();
         signal.listen();
         loop.run(() -> options.finish || signal.isReceived() || directory.isAskedToFinish());
+        TransferProgress.pause(WATCH_NANOS);
+        LateWrites late = new LateWrites(log, state.position(), scope);
+        release(() -> late.exist(receiver::sourceHasNewWrites));
       }
     }
-    state.enter(Phase.RELEASING);
   }
 
   private void salvage(FollowLoop loop) throws IOException {
@@ -300,6 +334,9 @@ final class RedisFollow {
         RdbFile rdb = new RdbFile(input, directory.path());
         LeftOutKeys leftOut = new LeftOutKeys(checkpoint)) {
       rdb.check(display.pace());
+      if (rdb.hasFunctions()) {
+        warnings.add("the functions of Redis are not imported: Raftwood has no FCALL");
+      }
       RedisPosition position =
           new RedisPosition(session, new TransferState(checkpoint), leftOut, choice);
       new RdbImport(
@@ -311,12 +348,9 @@ final class RedisFollow {
           .run();
       say("copied: " + position.counts());
       List<String> gaps = new ArrayList<>(position.gaps());
-      choice
-          .gaps(rdb.databases())
-          .forEach(
-              choice.all()
-                  ? gaps::add
-                  : gap -> session.warn("raftwood: warning: not followed: " + gap));
+      if (choice.all()) {
+        gaps.addAll(choice.gaps(rdb.databases()));
+      }
       if (!gaps.isEmpty()) {
         throw new CommandFailedException(
             ExitCode.FAILED,
@@ -325,6 +359,11 @@ final class RedisFollow {
     }
     state.enter(Phase.FOLLOWING);
     Files.delete(directory.snapshot());
+  }
+
+  private void warn(String line) {
+    display.lag().end();
+    session.warn(line);
   }
 
   private void say(String result) {

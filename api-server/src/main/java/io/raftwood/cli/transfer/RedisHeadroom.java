@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
@@ -35,9 +36,9 @@ final class RedisHeadroom {
   /** The minimum budget if the source does not evict keys. */
   private static final int HARMLESS_BUDGET_MIN = 256 << 10;
 
+  private static final String OR_ALLOW = ". If losing keys is acceptable, give --allow-eviction";
   private static final String ADVICE =
-      ": raise its maxmemory by a few MiB, or set its maxmemory-policy to noeviction. If losing"
-          + " keys is acceptable, give --allow-eviction";
+      ": raise its maxmemory by a few MiB, or set its maxmemory-policy to noeviction" + OR_ALLOW;
 
   private final RedisSource source;
   private final boolean evictionAllowed;
@@ -52,6 +53,30 @@ final class RedisHeadroom {
     this.start = start;
     this.facts = start;
     require(0);
+  }
+
+  /** What happens to a followed source whose replication backlog does not fit. */
+  static Optional<String> shortageForBacklog(RedisInfo info) {
+    long needed = info.backlogGrowth() + RESERVE_BYTES;
+    if (info.headroom() >= needed) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("has %d KiB left below its maxmemory, and replication can take %d KiB more, so it may %s:"
+                + " raise its maxmemory, or lower its repl-backlog-size")
+            .formatted(
+                Math.max(0, info.headroom()) >> 10,
+                needed >> 10,
+                info.evicts() ? "evict keys" : "reject writes"));
+  }
+
+  /** Fails if following would make {@code source} evict keys. */
+  static void requireForBacklog(RedisSource source, boolean evictionAllowed) {
+    RedisInfo info = new RedisInfo(source);
+    Optional<String> shortage = shortageForBacklog(info);
+    if (shortage.isPresent() && info.evicts() && !evictionAllowed) {
+      throw source.failure(shortage.get() + OR_ALLOW);
+    }
   }
 
   /** Asks the source again, and fails if it has evicted keys or is about to. */

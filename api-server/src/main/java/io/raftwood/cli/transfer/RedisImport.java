@@ -73,9 +73,7 @@ final class RedisImport {
       source.ask("READONLY");
     }
     if (before.hasOtherTime()) {
-      session.warn(
-          "raftwood: warning: the clocks of Redis and this machine differ: keys may expire"
-              + " earlier or later than in Redis");
+      session.warn("raftwood: warning: " + RedisInfo.OTHER_TIME);
     }
     RedisInfo after = copyAll();
     position.end();

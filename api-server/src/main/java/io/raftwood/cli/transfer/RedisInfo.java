@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 
 /** A parsed {@code INFO} reply of a Redis. */
 final class RedisInfo {
+  static final String OTHER_TIME =
+      "the clocks of Redis and this machine differ: keys may expire earlier or later than in Redis";
+
   private static final Pattern KEYS = Pattern.compile("keys=([1-9]\\d{0,17})");
   private static final Pattern EXPIRING = Pattern.compile("keys=\\d+,expires=[1-9]");
   private static final long CLOCKS_APART_MILLIS = 2000;
@@ -66,6 +70,11 @@ final class RedisInfo {
     return field("rdb_changes_since_last_save");
   }
 
+  /** Whether it has counted a write since {@link #writes} was {@code before}. */
+  boolean hasWritesSince(String before) {
+    return !writes().equals("0") && !writes().equals(before);
+  }
+
   /** The keys that Redis has evicted since its start, in all databases. */
   long evictedKeys() {
     return number("evicted_keys");
@@ -77,6 +86,16 @@ final class RedisInfo {
     return limit == 0
         ? Long.MAX_VALUE
         : limit - number("used_memory") + number("mem_not_counted_for_evict");
+  }
+
+  /** The bytes by which the replication backlog can still grow. */
+  long backlogGrowth() {
+    return Math.max(0, number("repl_backlog_size") - number("repl_backlog_histlen"));
+  }
+
+  /** Whether it is about to exit, and waits for its replicas. */
+  boolean isShuttingDown() {
+    return fields.containsKey("shutdown_in_milliseconds");
   }
 
   /** Whether Redis evicts keys at its limit. A replica leaves that to its master. */
@@ -130,7 +149,10 @@ final class RedisInfo {
       return Optional.of("replicates scripts or relative expiries: upgrade it to Redis 7.0");
     }
     if (field("role").equals("slave")) {
-      return Optional.of("is a replica: give the address of its master");
+      return Optional.of(
+          PrintableBytes.escaped(
+              "is a replica: give the address of its master, %s:%s"
+                  .formatted(field("master_host"), field("master_port"))));
     }
     return hasOtherMasters()
         ? Optional.of("is a shard of a Redis Cluster: --follow needs a master with all keys")
@@ -142,6 +164,31 @@ final class RedisInfo {
     return field("master_replid").equals(history) && field("role").equals("master")
         ? OptionalLong.of(number("master_repl_offset"))
         : OptionalLong.empty();
+  }
+
+  /** The last offset that it shares with {@code history}, if that was its previous one. */
+  OptionalLong divergenceFrom(String history) {
+    return field("master_replid2").equals(history)
+        ? OptionalLong.of(number("second_repl_offset") - 1)
+        : OptionalLong.empty();
+  }
+
+  /** Why it cannot send the changes after {@code offset} of {@code history}, as far as it tells. */
+  Optional<String> obstacleToResuming(String history, long offset) {
+    if (field("loading").equals("1") || field("master_replid").isEmpty()) {
+      return Optional.empty();
+    }
+    if (offsetIn(history).isEmpty() && divergenceFrom(history).isEmpty()) {
+      return Optional.of(
+          "has another replication ID: it is another server, has restarted or failed over twice,"
+              + " or has dropped its backlog after repl-backlog-ttl");
+    }
+    return offset + 1 < number("repl_backlog_first_byte_offset")
+        ? Optional.of(
+            "no longer has the changes after offset "
+                + offset
+                + ": its repl-backlog-size is too small")
+        : Optional.empty();
   }
 
   /** Descriptions of the data that an import of {@code choice} does not cover. */

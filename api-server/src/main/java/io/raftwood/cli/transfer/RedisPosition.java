@@ -256,7 +256,7 @@ final class RedisPosition {
 
   /** Whether the source was certainly written to since the first run began. */
   boolean sawWrites(RedisInfo now) {
-    return !now.writes().equals("0") && !now.writes().equals(kept.getString(WRITES));
+    return now.hasWritesSince(kept.getString(WRITES));
   }
 
   /** How many keys the source has evicted since the first run began. */

@@ -98,6 +98,11 @@ final class RedisSource implements AutoCloseable {
     return outer;
   }
 
+  /** Whether bytes have arrived. A TLS socket counts only those that it has decrypted. */
+  boolean hasInput() throws IOException {
+    return outer.getInputStream().available() > 0 || socket.getInputStream().available() > 0;
+  }
+
   RedisReply ask(Object... arguments) {
     return pipeline(List.of(RespCodec.command(arguments))).next();
   }

@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +52,7 @@ final class ReplicaLink implements AutoCloseable {
 
   /** Writes a snapshot to {@code file}, and returns its offset. */
   long download(Path file, TransferProgress pace) throws IOException {
+    requireMaster();
     Matcher full = expect(FULL, psync(-1));
     history = full.group(1);
     Matcher size = expect(SIZE, line());
@@ -58,7 +61,7 @@ final class ReplicaLink implements AutoCloseable {
     long left = mark == null ? Long.parseLong(size.group(1)) : Long.MAX_VALUE;
     try (FileOutputStream out = new FileOutputStream(file.toFile())) {
       for (String tail = ""; left > 0 && !tail.equals(mark); ) {
-        int count = read((int) Math.min(left, buffer.length));
+        int count = read(0, (int) Math.min(left, buffer.length));
         out.write(buffer, 0, count);
         left -= count;
         if (mark != null) {
@@ -73,30 +76,45 @@ final class ReplicaLink implements AutoCloseable {
     return Long.parseLong(full.group(2));
   }
 
-  /** Asks for the changes after {@code offset} of the history {@code known}. */
-  void resume(String known, long offset) throws IOException {
+  /**
+   * Asks for the changes after {@code offset} of the history {@code known}. If the source has left
+   * that history earlier, it asks for nothing, and returns where.
+   */
+  OptionalLong resume(String known, long offset) throws IOException {
+    // A PSYNC that cannot be continued would make the source fork for a snapshot.
+    RedisInfo info = requireMaster();
+    if (info.divergenceFrom(known).orElse(offset) < offset) {
+      return info.divergenceFrom(known);
+    }
+    Optional<String> obstacle = info.obstacleToResuming(known, offset);
+    if (obstacle.isPresent()) {
+      throw GroupCheckpoints.mustStartOver(redis.address() + " " + obstacle.get());
+    }
     history = known;
     String[] reply = psync(offset + 1).split(" ", 2);
     if (!reply[0].equals("+CONTINUE")) {
       throw GroupCheckpoints.mustStartOver(
-          redis.address()
-              + " no longer has the changes after offset "
-              + offset
-              + ": it has restarted, or its repl-backlog-size is too small");
+          redis.address() + " no longer has the changes after offset " + offset);
     }
     history = reply.length > 1 ? reply[1] : known;
+    return OptionalLong.empty();
   }
 
-  private String psync(long offset) throws IOException {
-    Optional<String> obstacle;
+  private RedisInfo requireMaster() throws IOException {
+    RedisInfo info;
     try {
-      obstacle = new RedisInfo(redis).obstacleToFollowing();
+      info = new RedisInfo(redis);
     } catch (CommandFailedException e) {
       throw new IOException(e.getMessage(), e);
     }
+    Optional<String> obstacle = info.obstacleToFollowing();
     if (obstacle.isPresent()) {
       throw redis.failure(obstacle.get() + OTHER_WAYS);
     }
+    return info;
+  }
+
+  private String psync(long offset) throws IOException {
     // Valkey sends expiring fields only to a replica of this version. Redis refuses the option.
     send("REPLCONF", "version", "9.0.0");
     line();
@@ -121,18 +139,32 @@ final class ReplicaLink implements AutoCloseable {
   }
 
   /** Appends the changes to {@code log} until the connection fails. */
-  void receive(ChangeLog log) throws IOException {
+  void receive(ChangeLog log, BooleanSupplier shuttingDown) throws IOException {
     redis.socket().setSoTimeout(ACK_MILLIS);
     for (int silence = 0; silence < SILENCE_MILLIS; ) {
-      send("REPLCONF", "ACK", log.end());
+      // FAILOVER promotes the first replica that has acknowledged every byte, so one is held back.
+      // SHUTDOWN waits for that byte; WAIT does not, since its GETACK follows the write.
+      send("REPLCONF", "ACK", shuttingDown.getAsBoolean() ? log.end() : Math.max(0, log.end() - 1));
       try {
-        append(log, read(buffer.length));
+        appendArrived(log);
         silence = 0;
       } catch (SocketTimeoutException e) {
         silence += ACK_MILLIS;
       }
     }
     throw new IOException("it has been silent for a minute");
+  }
+
+  /** One sync covers all that has arrived, although a read over TLS returns only one record. */
+  private void appendArrived(ChangeLog log) throws IOException {
+    int count = read(0, buffer.length);
+    try {
+      while (count < buffer.length && redis.hasInput()) {
+        count += read(count, buffer.length - count);
+      }
+    } finally {
+      append(log, count);
+    }
   }
 
   private void append(ChangeLog log, int count) {
@@ -151,8 +183,8 @@ final class ReplicaLink implements AutoCloseable {
         .write(RespCodec.encode(List.of(RespCodec.command(command))).unsafeArray());
   }
 
-  private int read(int most) throws IOException {
-    int count = redis.socket().getInputStream().read(buffer, 0, most);
+  private int read(int at, int most) throws IOException {
+    int count = redis.socket().getInputStream().read(buffer, at, most);
     if (count < 0) {
       throw new IOException(redis.address() + " has closed the connection");
     }
@@ -163,7 +195,7 @@ final class ReplicaLink implements AutoCloseable {
   private String line() throws IOException {
     StringBuilder line = new StringBuilder();
     do {
-      read(1);
+      read(0, 1);
       if (buffer[0] != '\r' && buffer[0] != '\n') {
         line.append((char) (buffer[0] & 0xff));
       }

@@ -12,8 +12,34 @@ local function countDelivery(key, group, consumer, id)
   end
 end
 
+-- Whether all groups have read and acknowledged an entry.
+local function isAcked(key, groups, id)
+  for _, info in ipairs(groups) do
+    local read = redis.call('xrange', key, id, info[8], 'count', 1)[1]
+    if not read or redis.call('xpending', key, info[2], id, id, 1)[1] then return false end
+  end
+  return true
+end
+
+-- XDELEX, or with a group XACKDEL. ARGV[first] is the mode, and the IDs follow.
+local function deleteEntries(key, group, first, last)
+  local mode = ARGV[first]
+  local groups = mode == 'keepref' and {} or redis.call('xinfo', 'groups', key)
+  for at = first + 1, last do
+    local id = ARGV[at]
+    if not group or redis.call('xack', key, group, id) == 1 then
+      if mode == 'delref' then
+        for _, info in ipairs(groups) do redis.call('xack', key, info[2], id) end
+      end
+      if mode ~= 'acked' or isAcked(key, groups, id) then redis.call('xdel', key, id) end
+    end
+  end
+end
+
 local function run(first, last)
   local name, key = ARGV[first], ARGV[first + 1]
+  if name == 'xdelex' then return deleteEntries(key, nil, first + 2, last) end
+  if name == 'xackdel' then return deleteEntries(key, ARGV[first + 2], first + 3, last) end
   if name == 'xclaim' and ARGV[first + 5] == ARGV[last] then
     countDelivery(key, ARGV[first + 2], ARGV[first + 3], ARGV[last])
   end
