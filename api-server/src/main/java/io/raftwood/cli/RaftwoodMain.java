@@ -1,6 +1,7 @@
 package io.raftwood.cli;
 
 import com.alibaba.fastjson2.JSONException;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.admin.AdminCommand;
 import io.raftwood.cli.admin.UserCommand;
@@ -23,7 +24,9 @@ import io.raftwood.cli.tree.TreeCli;
 import io.raftwood.server.ServerMain;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.log.StartupLogging;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -232,8 +235,10 @@ public final class RaftwoodMain implements Runnable {
       line.getErr().println("raftwood: configuration: " + e.getMessage());
       return ExitCode.FAILED;
     }
-    if (e instanceof UnreadableTextException) {
-      line.getErr().println("raftwood: " + e.getMessage());
+    if (e instanceof UnreadableTextException
+        || e instanceof IOException
+        || e instanceof UncheckedIOException) {
+      line.getErr().println("raftwood: " + IoErrors.describe(e));
       return ExitCode.FAILED;
     }
     if (e instanceof CommandFailedException failed) {

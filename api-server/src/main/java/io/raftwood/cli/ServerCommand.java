@@ -43,6 +43,7 @@ final class ServerCommand implements Callable<Integer> {
     }
     LoadedConfig config = options.load(context.environment());
     Logging.configure(config.config().log());
+    Logging.reopenOnHangup();
     return context.runner().run(config);
   }
 }

@@ -4,10 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -63,20 +60,8 @@ public final class TextLines implements Closeable {
     try {
       return new TextLines(Files.newInputStream(file), file.toString(), lineBytesMax);
     } catch (IOException e) {
-      throw new UnreadableTextException(file + ": " + describe(e), e);
+      throw new UnreadableTextException(file + ": " + IoErrors.reason(e), e);
     }
-  }
-
-  /** The reason for an I/O error, without the file name or the exception's class. */
-  public static String describe(IOException e) {
-    if (e instanceof NoSuchFileException) {
-      return "no such file";
-    }
-    if (e instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    String reason = e instanceof FileSystemException file ? file.getReason() : e.getMessage();
-    return reason == null ? "it cannot be read" : reason;
   }
 
   /** Number of the last line that was read, from 1. */
@@ -151,7 +136,7 @@ public final class TextLines implements Closeable {
     try {
       in.close();
     } catch (IOException e) {
-      throw new UnreadableTextException(name + ": " + describe(e), e);
+      throw new UnreadableTextException(name + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -291,7 +276,7 @@ public final class TextLines implements Closeable {
       to += Math.max(count, 0);
     } catch (IOException e) {
       String where = lines == 0 ? name : name + " behind line " + lines;
-      throw new UnreadableTextException(where + ": " + describe(e), e);
+      throw new UnreadableTextException(where + ": " + IoErrors.reason(e), e);
     }
   }
 }

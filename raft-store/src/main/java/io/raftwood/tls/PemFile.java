@@ -1,5 +1,6 @@
 package io.raftwood.tls;
 
+import io.raftwood.bytes.IoErrors;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -145,7 +146,7 @@ public final class PemFile {
     } catch (NoSuchFileException e) {
       throw new BadCertificateException(file + ": there is no such file", e);
     } catch (IOException e) {
-      throw new BadCertificateException(file + ": cannot be read", e);
+      throw new BadCertificateException(file + ": cannot be read: " + IoErrors.reason(e), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.cli.backup;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
@@ -10,6 +11,7 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine;
@@ -40,6 +42,8 @@ import picocli.CommandLine.Parameters;
       "6 outcome unknown: run the restore again."
     })
 public final class BackupCommand extends CommandGroup {
+  private static final String PIPE = "-";
+
   private final StandardStreams streams;
 
   private BackupCommand(StandardStreams streams) {
@@ -55,7 +59,7 @@ public final class BackupCommand extends CommandGroup {
       name = "save",
       mixinStandardHelpOptions = true,
       description = {
-        "Writes a backup to FILE, which must not exist. FILE appears only when it is complete.",
+        "Writes a backup to FILE, which must not exist. FILE appears only when it is complete. - is standard output.",
         "The other nodes are discovered through --endpoints. Each group is read from a follower,"
             + " at its address in the cluster map."
       })
@@ -65,10 +69,20 @@ public final class BackupCommand extends CommandGroup {
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(rate.mibPerSecond(), logged);
+    boolean piped = file.toString().equals(PIPE);
+    if (piped && streams.terminal().getAsBoolean()) {
+      throw CommandFailedException.usage(
+          "a backup is binary: redirect standard output, or give a file");
+    }
+    String name = piped ? "standard output" : file.toString();
     try {
+      if (piped) {
+        return new BackupSave(session(options), pace, spec.commandLine().getErr())
+            .run(new BackupWriter(new BackupOutput.ToPipe(streams.out())), name);
+      }
       return new BackupSave(session(options), pace, out()).run(file);
     } catch (IOException e) {
-      throw failure("cannot write " + file, e);
+      throw failure("cannot write " + name, e);
     } finally {
       pace.end();
     }
@@ -109,7 +123,7 @@ public final class BackupCommand extends CommandGroup {
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0, logged);
-    try (BackupReader reader = new BackupReader(file)) {
+    try (BackupReader reader = open(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
       out().print(manifest.encode().toUtf8());
@@ -145,7 +159,7 @@ public final class BackupCommand extends CommandGroup {
           boolean dropLead,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0, logged);
-    try (BackupReader reader = new BackupReader(file)) {
+    try (BackupReader reader = open(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
       pace = pace(rate.mibPerSecond(), logged);
@@ -172,6 +186,16 @@ public final class BackupCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
+  private static BackupReader open(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException("it is a directory");
+    }
+    if (!Files.isRegularFile(file) && (Files.exists(file) || file.toString().equals(PIPE))) {
+      throw new IOException("a backup is read from its end, so it must be a file and not a pipe");
+    }
+    return new BackupReader(file);
+  }
+
   private CommandSession session(RequestFlags options) {
     return new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
   }
@@ -188,6 +212,6 @@ public final class BackupCommand extends CommandGroup {
   }
 
   private static CommandFailedException failure(String what, IOException e) {
-    return new CommandFailedException(ExitCode.FAILED, what + ": " + e);
+    return new CommandFailedException(ExitCode.FAILED, what + ": " + IoErrors.reason(e));
   }
 }

@@ -39,8 +39,19 @@ final class BackupSave {
       throw new CommandFailedException(
           ExitCode.FAILED, file + " already exists: choose another name");
     }
-    try (BackupWriter writer = new BackupWriter(file)) {
-      ClusterReader.run(session, source -> report(file, save(source, writer)));
+    return run(new BackupWriter(file), file.toString());
+  }
+
+  /** Writes and closes {@code writer}, whose output is called {@code name}. */
+  int run(BackupWriter writer, String name) throws IOException {
+    try (writer) {
+      ClusterReader.run(session, source -> report(name, save(source, writer), writer.size()));
+    } catch (BackupOutput.CannotRewindException e) {
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          "a backup to "
+              + name
+              + " cannot start over: discard what was written, and run the command again");
     }
     return ExitCode.OK;
   }
@@ -119,7 +130,7 @@ final class BackupSave {
     }
   }
 
-  private void report(Path file, Manifest manifest) throws IOException {
+  private void report(String name, Manifest manifest, long bytes) {
     pace.end();
     out.printf(
         Locale.ROOT,
@@ -127,8 +138,8 @@ final class BackupSave {
         Plural.of(manifest.items(Manifest.FAMILIES.get(0)), "record"),
         Plural.of(manifest.items(Manifest.FAMILIES.get(1)), "tree item"),
         Plural.of(manifest.views().size(), "group"),
-        file,
-        Files.size(file) / MIB,
+        name,
+        bytes / MIB,
         pace.seconds());
     out.flush();
   }

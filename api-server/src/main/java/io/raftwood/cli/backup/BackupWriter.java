@@ -4,41 +4,29 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * Writes a backup file under a temporary name, and renames it once it is complete and synced. Not
- * thread-safe.
- */
+/** Writes the format of a backup. Not thread-safe. */
 final class BackupWriter implements AutoCloseable {
-  private final Path file;
-  private final Path partial;
-  private final FileChannel out;
+  private final BackupOutput out;
   private final List<Manifest.Part> parts = new ArrayList<>();
   private MessageDigest digest = BackupFile.sha256();
+  private long size;
   private long partOffset;
   private long pages;
   private long items;
 
   /** Begins {@code file}, which must not exist. */
   BackupWriter(Path file) throws IOException {
-    this.file = file;
-    this.partial = file.resolveSibling(file.getFileName() + ".partial");
-    out =
-        FileChannel.open(
-            partial,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+    this(new BackupOutput.ToFile(file));
+  }
+
+  BackupWriter(BackupOutput out) throws IOException {
+    this.out = out;
     write(BackupFile.HEADER);
     beginPart();
   }
@@ -49,8 +37,10 @@ final class BackupWriter implements AutoCloseable {
         parts.isEmpty()
             ? BackupFile.HEADER.length()
             : parts.get(parts.size() - 1).offset() + parts.get(parts.size() - 1).length();
-    out.truncate(partOffset);
-    out.position(partOffset);
+    if (size > partOffset) {
+      out.truncate(partOffset);
+      size = partOffset;
+    }
     digest = BackupFile.sha256();
     pages = 0;
     items = 0;
@@ -79,13 +69,13 @@ final class BackupWriter implements AutoCloseable {
 
   /** Finishes the current part and begins the next. */
   void endPart(String group, int family) throws IOException {
-    long length = out.position() - partOffset;
+    long length = size - partOffset;
     String sha256 = HexFormat.of().formatHex(digest.digest());
     parts.add(new Manifest.Part(group, family, partOffset, length, pages, items, sha256));
     beginPart();
   }
 
-  /** Writes the manifest and trailer, syncs the file and gives it its final name. */
+  /** Writes the manifest and trailer, and commits the output. */
   Manifest finish(JSONObject facts) throws IOException {
     Manifest manifest = Manifest.of(facts, parts);
     Bytes text = manifest.encode();
@@ -93,27 +83,22 @@ final class BackupWriter implements AutoCloseable {
     byte[] sha256 = BackupFile.sha256().digest(text.unsafeArray());
     write(new ByteWriter(36).u32(text.length()).raw(sha256).toBytes());
     write(BackupFile.FOOTER);
-    out.force(true);
-    out.close();
-    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-    Path parent = file.toAbsolutePath().getParent();
-    try (FileChannel directory = FileChannel.open(parent, StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    out.commit();
     return manifest;
   }
 
   private void write(Bytes bytes) throws IOException {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes.unsafeArray());
-    while (buffer.hasRemaining()) {
-      out.write(buffer);
-    }
+    out.stream().write(bytes.unsafeArray());
+    size += bytes.length();
+  }
+
+  long size() {
+    return size;
   }
 
   /** Deletes the temporary file of an unfinished backup. */
   @Override
   public void close() throws IOException {
     out.close();
-    Files.deleteIfExists(partial);
   }
 }

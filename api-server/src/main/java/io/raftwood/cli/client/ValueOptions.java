@@ -1,6 +1,7 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
@@ -70,6 +71,6 @@ public final class ValueOptions {
 
   private static CommandFailedException unreadable(String name, IOException e) {
     return new CommandFailedException(
-        ExitCode.FAILED, "cannot read the value from " + name + ": " + e);
+        ExitCode.FAILED, "cannot read the value from " + name + ": " + IoErrors.reason(e));
   }
 }

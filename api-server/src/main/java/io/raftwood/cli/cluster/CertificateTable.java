@@ -1,5 +1,6 @@
 package io.raftwood.cli.cluster;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.PemFile;
@@ -41,7 +42,7 @@ final class CertificateTable {
           .sorted()
           .forEach(file -> add(file, seen));
     } catch (IOException | UncheckedIOException e) {
-      add(place + ": cannot be read", false);
+      add(place + ": cannot be read: " + IoErrors.describe(e), false);
     }
     if (lines.isEmpty()) {
       add(place + ": no certificate found", false);

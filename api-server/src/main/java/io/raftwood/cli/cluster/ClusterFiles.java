@@ -1,9 +1,11 @@
 package io.raftwood.cli.cluster;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,8 +55,10 @@ record ClusterFiles(Path directory) {
       if (!names.isEmpty()) {
         return names;
       }
+    } catch (NoSuchFileException e) {
+      // A missing directory is reported like an empty one.
     } catch (IOException e) {
-      // An unreadable directory is reported like an empty one.
+      throw new CommandFailedException(ExitCode.FAILED, "cannot read " + IoErrors.describe(e));
     }
     throw new CommandFailedException(
         ExitCode.FAILED,

@@ -3,12 +3,12 @@ package io.raftwood.cli.cluster;
 import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.tls.IssuedCertificate;
 import io.raftwood.tls.PemFile;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -70,11 +70,8 @@ final class NewFiles {
   }
 
   private static CommandFailedException failed(Path file, IOException e) {
-    String why = e.getMessage();
-    if (e instanceof FileSystemException refused) {
-      why = refused.getReason() == null ? e.getClass().getSimpleName() : refused.getReason();
-    }
-    return new CommandFailedException(ExitCode.FAILED, "cannot write " + file + ": " + why);
+    return new CommandFailedException(
+        ExitCode.FAILED, "cannot write " + file + ": " + IoErrors.reason(e));
   }
 
   /**

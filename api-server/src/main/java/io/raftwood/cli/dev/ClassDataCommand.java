@@ -1,6 +1,7 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.bench.load.DurationConverter;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
@@ -92,7 +93,7 @@ public final class ClassDataCommand implements Callable<Integer> {
           "cannot write class data to "
               + target
               + ": "
-              + e
+              + IoErrors.reason(e)
               + "; nodes start without it, but more slowly");
     }
   }

@@ -1,5 +1,6 @@
 package io.raftwood.cli.dev;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.server.config.ClusterConfig;
@@ -150,7 +151,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
         ConfigLoader.load(Optional.of(node.configFile()), visible, List.of());
       }
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "cannot write the nodes' files: " + e);
+      throw new CommandFailedException(
+          ExitCode.FAILED, "cannot write the nodes' files: " + IoErrors.describe(e));
     }
   }
 
@@ -223,7 +225,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
         Files.deleteIfExists(node.configFile());
       }
     } catch (IOException | UncheckedIOException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "cannot delete the old cluster: " + e);
+      throw new CommandFailedException(
+          ExitCode.FAILED, "cannot delete the old cluster: " + IoErrors.describe(e));
     }
   }
 

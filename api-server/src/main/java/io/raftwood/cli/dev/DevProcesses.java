@@ -1,5 +1,6 @@
 package io.raftwood.cli.dev;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeLaunch;
@@ -124,7 +125,7 @@ final class DevProcesses {
       return process;
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "cannot start " + node.name() + ": " + e.getMessage());
+          ExitCode.FAILED, "cannot start " + node.name() + ": " + IoErrors.describe(e));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.bench.process.ProcessUsage;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
@@ -182,7 +183,7 @@ final class ReadyWait {
       List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
       return last.isEmpty() ? "" : "  " + String.join("\n  ", last);
     } catch (IOException e) {
-      return "  (cannot be read: " + e.getMessage() + ")";
+      return "  (cannot be read: " + IoErrors.describe(e) + ")";
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.raftwood.cli.transfer;
 
-import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.follow.ChangeLog;
@@ -70,7 +70,7 @@ final class ChangeReceiver implements AutoCloseable {
           open.receive(log, monitor::isShuttingDown);
         }
       } catch (IOException e) {
-        outage = TextLines.describe(e);
+        outage = IoErrors.reason(e);
         link = Optional.empty();
         LockSupport.parkNanos(closed ? 0 : PAUSE_NANOS);
       }

@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.backup.BackupRefusals;
 import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.ClusterSummary;
@@ -156,7 +156,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   private CommandFailedException failure(IOException e) {
     return new CommandFailedException(
-        ExitCode.FAILED, "cannot write " + file + ": " + TextLines.describe(e));
+        ExitCode.FAILED, "cannot write " + file + ": " + IoErrors.reason(e));
   }
 
   /** One export. */

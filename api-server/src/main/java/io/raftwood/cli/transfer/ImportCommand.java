@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.backup.BackupRefusals;
@@ -142,9 +143,9 @@ public final class ImportCommand implements Callable<Integer> {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, ImportInput.name(file.orElseThrow()) + ": " + TextLines.describe(e));
+          ExitCode.FAILED, ImportInput.name(file.orElseThrow()) + ": " + IoErrors.reason(e));
     } catch (UncheckedIOException e) {
-      throw new CommandFailedException(ExitCode.FAILED, TextLines.describe(e.getCause()));
+      throw new CommandFailedException(ExitCode.FAILED, IoErrors.describe(e));
     } finally {
       pace.end();
     }

@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
@@ -121,6 +122,7 @@ final class LeftOutKeys implements AutoCloseable {
   }
 
   private CommandFailedException failure(IOException e) {
-    return new CommandFailedException(ExitCode.FAILED, "cannot write " + file + ": " + e);
+    return new CommandFailedException(
+        ExitCode.FAILED, "cannot write " + file + ": " + IoErrors.reason(e));
   }
 }

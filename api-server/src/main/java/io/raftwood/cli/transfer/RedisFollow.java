@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
@@ -100,7 +100,7 @@ final class RedisFollow {
             }
             say("finished");
           } catch (IOException e) {
-            throw advised(new CommandFailedException(ExitCode.FAILED, TextLines.describe(e)));
+            throw advised(new CommandFailedException(ExitCode.FAILED, IoErrors.describe(path, e)));
           } catch (CommandFailedException e) {
             throw advised(e);
           } finally {

@@ -1,6 +1,6 @@
 package io.raftwood.cli.transfer;
 
-import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -172,7 +172,7 @@ final class ReplicaLink implements AutoCloseable {
       log.append(buffer, count);
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "cannot store the changes: " + TextLines.describe(e));
+          ExitCode.FAILED, "cannot store the changes: " + IoErrors.describe(e));
     }
   }
 

@@ -3,10 +3,12 @@ package io.raftwood.cli.transfer;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,6 +28,8 @@ record TransferState(Path file) {
     try {
       JSONObject state = JSON.parseObject(Files.readString(file));
       return state == null ? new JSONObject() : state;
+    } catch (FileSystemException e) {
+      throw new CommandFailedException(ExitCode.FAILED, "cannot read " + IoErrors.describe(e));
     } catch (IOException | JSONException e) {
       throw new CommandFailedException(
           ExitCode.FAILED,
@@ -76,6 +80,7 @@ record TransferState(Path file) {
   }
 
   private CommandFailedException failure(IOException e) {
-    return new CommandFailedException(ExitCode.FAILED, "cannot write " + file + ": " + e);
+    return new CommandFailedException(
+        ExitCode.FAILED, "cannot write " + file + ": " + IoErrors.reason(e));
   }
 }

@@ -32,7 +32,7 @@ public record LogConfig(SettingValues values) {
           "log.file",
           SettingTypes.optionalPath(),
           "",
-          "File that the log is appended to. Empty = standard error.");
+          "File that the log is appended to; SIGHUP reopens it. Empty = standard error.");
 
   public Optional<Path> file() {
     return values.get(FILE);

@@ -9,10 +9,14 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.EncoderBase;
+import ch.qos.logback.core.status.Status;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LogConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * thread-safe; call it before threads are started.
  */
 public final class Logging {
+  private static final String APPENDER = "log";
   private static final String[] QUIET = {
     "com.alipay.sofa.jraft", "io.netty", "io.undertow", "org.xnio", "org.jboss"
   };
@@ -46,6 +51,25 @@ public final class Logging {
   public static void configure(LogConfig config) {
     keepBoltOutOfTheHomeDirectory();
     apply(context(), config);
+  }
+
+  /** Lets SIGHUP reopen the log file, if there is one, so that it can be rotated. */
+  public static void reopenOnHangup() {
+    Logger log = LoggerFactory.getLogger(Logging.class);
+    if (context().getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+            instanceof FileAppender<?> file
+        && !HangupSignal.handle(() -> reopen(file, log))) {
+      log.warn("SIGHUP cannot reopen log.file: the node was started with nohup or -Xrs");
+    }
+  }
+
+  private static void reopen(FileAppender<?> appender, Logger log) {
+    try {
+      appender.openFile(appender.getFile());
+      log.info("reopened log.file after SIGHUP");
+    } catch (IOException e) {
+      log.error("cannot reopen log.file, so the old file stays in use: {}", IoErrors.describe(e));
+    }
   }
 
   /** For a command that opens the Raft port itself: libraries print nothing and write no files. */
@@ -114,12 +138,21 @@ public final class Logging {
     OutputStreamAppender<ILoggingEvent> appender =
         config.file().isPresent() ? toFile(config.file().get()) : toStandardError();
     appender.setContext(context);
-    appender.setName("log");
+    appender.setName(APPENDER);
     appender.setEncoder(encoder(context, config.format()));
     appender.start();
     if (!appender.isStarted()) {
+      String cause =
+          context.getStatusManager().getCopyOfStatusList().stream()
+              .map(Status::getThrowable)
+              .filter(Objects::nonNull)
+              .map(e -> ": " + IoErrors.describe(e))
+              .reduce("", (earlier, later) -> later);
       throw new ConfigException(
-          "log.file: '" + config.file().orElse(Path.of("")) + "' cannot be opened for writing");
+          "log.file: '"
+              + config.file().orElse(Path.of(""))
+              + "' cannot be opened for writing"
+              + cause);
     }
     return appender;
   }

@@ -1,6 +1,7 @@
 package io.raftwood.server.recovery;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
@@ -249,7 +250,8 @@ public final class UnsafeRecovery implements AutoCloseable {
       DurableFiles.write(
           file, (String.join("\n", account) + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new RecoveryRefusedException("the report cannot be written to " + file + ": " + e);
+      throw new RecoveryRefusedException(
+          "the report cannot be written to " + file + ": " + IoErrors.reason(e));
     }
     return file;
   }

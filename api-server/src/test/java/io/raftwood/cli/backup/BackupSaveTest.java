@@ -12,6 +12,8 @@ import io.raftwood.cli.CliRun;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two scripted nodes, whose groups split, move and take writes between two requests. */
 class BackupSaveTest {
@@ -123,6 +127,35 @@ class BackupSaveTest {
     CliRun run = CliRun.of("backup", "inspect", file());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("lacks the data of 512 slots");
+  }
+
+  @Test
+  void aPipeGetsOnlyTheBackupEvenIfANodeFailsBeforeItsFirstPage() throws IOException {
+    script = call -> call.equals("n0 page") ? "no-such-view" : "";
+    assertThat(piped(0).err()).contains("saved 2 records", "to standard output");
+    assertThat(manifest().getJSONArray("parts")).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0 page", "n0 end"})
+  void aPipeCannotStartAGroupOrTheClusterOver(String last) throws IOException {
+    int calm = last.endsWith("page") ? 1 : 0;
+    script = call -> call.endsWith("page") && count(last) > calm ? "no-such-view" : "";
+    assertThat(piped(3).err()).contains("cannot start over");
+    assertThat(CliRun.of("backup", "inspect", file()).err()).contains("not a complete backup");
+  }
+
+  @Test
+  void aBackupGoesToNoTerminalAndComesFromNoPipe() {
+    assertThat(CliRun.onTerminal("backup", "save", "-", "-e", address(0)).exitCode()).isEqualTo(2);
+    assertThat(CliRun.of("backup", "inspect", "-").err()).contains("not a pipe");
+  }
+
+  private CliRun piped(int exitCode) throws IOException {
+    CliRun run = CliRun.of("backup", "save", "-", "-e", address(0));
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
+    Files.writeString(Path.of(file()), run.outLatin(), StandardCharsets.ISO_8859_1);
+    return run;
   }
 
   private String file() {

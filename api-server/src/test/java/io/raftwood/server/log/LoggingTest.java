@@ -80,7 +80,8 @@ class LoggingTest {
 
     assertThatExceptionOfType(ConfigException.class)
         .isThrownBy(() -> Logging.apply(new LoggerContext(), config))
-        .withMessageContaining("log.file: '" + dir + "' cannot be opened");
+        .withMessageContaining("log.file: '" + dir + "' cannot be opened")
+        .withMessageContaining("Is a directory");
   }
 
   private List<String> logged(LogConfig.Format format, Statement statement) throws IOException {

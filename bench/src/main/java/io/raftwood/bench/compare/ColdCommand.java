@@ -5,6 +5,7 @@ import io.raftwood.bench.load.KeyDistribution;
 import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadRun;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.FloorPeer;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
@@ -110,7 +111,7 @@ public final class ColdCommand implements Callable<Integer> {
       return 0;
     } catch (IOException e) {
       progress.accept("");
-      err.println("bench cold: " + e.getMessage());
+      err.println("bench cold: " + FailureMessage.of(e));
       err.flush();
       return 1;
     } catch (IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.ComparedWorkload;
 import io.raftwood.bench.servers.FloorPeer;
 import io.raftwood.bench.servers.Peer;
@@ -142,7 +143,7 @@ public final class CompareCommand implements Callable<Integer> {
         return 0;
       }
     } catch (IOException e) {
-      err.println("bench compare: " + e.getMessage());
+      err.println("bench compare: " + FailureMessage.of(e));
       err.flush();
       return 1;
     }

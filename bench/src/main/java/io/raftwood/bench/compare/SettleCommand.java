@@ -3,6 +3,7 @@ package io.raftwood.bench.compare;
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.ComparedWorkload;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
@@ -80,7 +81,7 @@ public final class SettleCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
       return 0;
     } catch (IOException e) {
-      spec.commandLine().getErr().println("bench settle: " + e.getMessage());
+      spec.commandLine().getErr().println("bench settle: " + FailureMessage.of(e));
       spec.commandLine().getErr().flush();
       return 1;
     }

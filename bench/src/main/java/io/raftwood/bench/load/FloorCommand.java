@@ -1,5 +1,6 @@
 package io.raftwood.bench.load;
 
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.wire.Dialect;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.RequestShape;
@@ -64,7 +65,7 @@ final class FloorCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
       return report.succeeded() > 0 ? 0 : 1;
     } catch (IOException e) {
-      spec.commandLine().getErr().println("bench floor: " + e.getMessage());
+      spec.commandLine().getErr().println("bench floor: " + FailureMessage.of(e));
       spec.commandLine().getErr().flush();
       return 1;
     }

@@ -1,5 +1,6 @@
 package io.raftwood.bench.load;
 
+import io.raftwood.bench.process.FailureMessage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -123,7 +124,7 @@ public final class LoadCommand implements Callable<Integer> {
       return steps.stream().allMatch(report -> report.succeeded() > 0) ? 0 : 1;
     } catch (IOException e) {
       progress.accept("");
-      err.println("bench: " + e.getMessage());
+      err.println("bench: " + FailureMessage.of(e));
       err.flush();
       return 1;
     }

@@ -2,6 +2,7 @@ package io.raftwood.bench.scale;
 
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.ReportOptions;
 import io.raftwood.bench.servers.ScratchDirectory;
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class ScaleCommand implements Callable<Integer> {
       return 0;
     } catch (IOException e) {
       progress.accept("");
-      err.println("bench scale: " + e.getMessage());
+      err.println("bench scale: " + FailureMessage.of(e));
       err.flush();
       return 1;
     }

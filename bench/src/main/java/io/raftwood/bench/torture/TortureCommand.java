@@ -1,5 +1,6 @@
 package io.raftwood.bench.torture;
 
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.torture.cluster.ProgramCommand;
 import io.raftwood.bench.torture.disk.DiskLayer;
 import io.raftwood.bench.torture.fault.FaultKind;
@@ -166,7 +167,7 @@ public final class TortureCommand implements Callable<Integer> {
       }
       deleteIfEmpty(base);
     } catch (IOException e) {
-      say("torture: " + e.getMessage());
+      say("torture: " + FailureMessage.of(e));
       return EXIT_NOT_DONE;
     }
     if (wanted.size() > 1) {
@@ -185,7 +186,7 @@ public final class TortureCommand implements Callable<Integer> {
       reports.add(run(plan, one, directory));
       return true;
     } catch (IOException e) {
-      say("seed " + one + " could not be run: " + e.getMessage());
+      say("seed " + one + " could not be run: " + FailureMessage.of(e));
       return false;
     }
   }

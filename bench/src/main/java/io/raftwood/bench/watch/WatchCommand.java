@@ -2,6 +2,7 @@ package io.raftwood.bench.watch;
 
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
 import io.raftwood.bench.servers.ScratchDirectory;
@@ -107,7 +108,7 @@ public final class WatchCommand implements Callable<Integer> {
       return 0;
     } catch (IOException e) {
       progress.accept("");
-      err.println("bench watch: " + e.getMessage());
+      err.println("bench watch: " + FailureMessage.of(e));
       err.flush();
       return 1;
     }

@@ -1,5 +1,6 @@
 package io.raftwood.membership.cache;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.DirectoryLock;
@@ -80,7 +81,8 @@ public final class CacheDirectory implements AutoCloseable {
       }
       return opened;
     } catch (IOException | UncheckedIOException e) {
-      throw new DataDirectoryException("cannot use cache directory " + directory + ": " + e, e);
+      throw new DataDirectoryException(
+          "cannot use cache directory " + IoErrors.describe(directory, e), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.membership.join;
 
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.level.LevelFile;
@@ -125,7 +126,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
       }
     } catch (IOException e) {
       throw new DataDirectoryException(
-          "cannot write " + directory.resolve(IDENTITY_FILE) + ": " + e, e);
+          "cannot write " + IoErrors.describe(directory.resolve(IDENTITY_FILE), e), e);
     }
     identity = content.identity();
     level = content.level();
@@ -142,7 +143,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
     try {
       lockChannel.close();
     } catch (IOException e) {
-      throw new DataDirectoryException("cannot unlock " + directory + ": " + e, e);
+      throw new DataDirectoryException("cannot unlock " + IoErrors.describe(directory, e), e);
     }
   }
 
@@ -173,7 +174,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
         }
       }
     } catch (IOException e) {
-      throw new DataDirectoryException("cannot empty " + directory + ": " + e, e);
+      throw new DataDirectoryException("cannot empty " + IoErrors.describe(directory, e), e);
     }
   }
 
@@ -195,7 +196,8 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
                           + " is in use by another process: stop that one first, or configure"
                           + " another directory"));
     } catch (IOException e) {
-      throw new DataDirectoryException("cannot use data directory " + directory + ": " + e, e);
+      throw new DataDirectoryException(
+          "cannot use data directory " + IoErrors.describe(directory, e), e);
     }
   }
 
@@ -207,7 +209,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new DataDirectoryException("cannot read " + file + ": " + e, e);
+      throw new DataDirectoryException("cannot read " + IoErrors.describe(file, e), e);
     } catch (MalformedBytesException e) {
       throw new DataDirectoryException(
           file

@@ -1,8 +1,8 @@
 package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.bytes.TextLines;
 import io.raftwood.kv.KvLimits;
 import java.io.EOFException;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class RdbReader implements AutoCloseable {
     } catch (EOFException e) {
       return -1;
     } catch (IOException e) {
-      throw new MalformedBytesException(TextLines.describe(e));
+      throw new MalformedBytesException(IoErrors.reason(e));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.raftwood.redis.rdb;
 
-import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.IoErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,7 +79,7 @@ public final class Spool extends OutputStream {
       tail.clear();
     } catch (IOException e) {
       throw new UncheckedIOException(
-          new IOException("a temporary file in " + into + ": " + TextLines.describe(e), e));
+          new IOException("a temporary file in " + into + ": " + IoErrors.reason(e), e));
     }
   }
 
