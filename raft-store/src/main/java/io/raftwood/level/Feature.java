@@ -119,6 +119,10 @@ public enum Feature {
   KEPT_SCRIPTS(8),
   /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
   MERGED_WRITES(8),
+  /** Groups pick the key of {@code RANDOMKEY}, evenly; so do scripts and transactions. */
+  EVEN_RANDOM_KEYS(8),
+  /** In scripts and transactions, {@code SCAN} with a type counts objects of other types too. */
+  SHORT_TYPED_SCANS(8),
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

@@ -243,6 +243,19 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
     }
   }
 
+  /** One of the group's keys and objects, chosen by {@code seed}; nil if there is none. */
+  record PickName(long seed) implements ObjectRead {
+    @Override
+    public List<Bytes> keys() {
+      return List.of();
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.pickName(this);
+    }
+  }
+
   /** One method for each query. */
   interface Handler<R> {
     R getFields(GetFields query);
@@ -266,5 +279,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
     R listNames(ListNames query);
 
     R countNames(CountNames query);
+
+    R pickName(PickName query);
   }
 }

@@ -27,6 +27,10 @@ public final class ScannedNames {
     this.memory = memory;
   }
 
+  public List<Bytes> names() {
+    return List.copyOf(names);
+  }
+
   public ScanPosition end() {
     return end;
   }

@@ -84,7 +84,12 @@ final class PageCollector {
 
   private boolean takeOne(StorageView view, StorageCursor rows) {
     RecordId id = RowKeys.recordId(rows.key());
-    return take(rows.key(), id, RecordLocation.of(view, id, rows.value()));
+    return take(
+        rows.key(),
+        id,
+        withValues
+            ? RecordLocation.of(view, id, rows.value())
+            : RecordLocation.withoutValue(view, id, rows.value()));
   }
 
   /**

@@ -90,9 +90,7 @@ record RecordPages(QueryContext context) {
 
   private List<KeyRange> scanned(KvQuery.Scan query) {
     if (query.table().isEmpty()) {
-      return query.prefix().isEmpty()
-          ? List.of(RowKeys.keys(SlotRange.ALL))
-          : keysBySlot(query.prefix());
+      return query.prefix().isEmpty() ? List.of(RowKeys.keys(SlotRange.ALL)) : keysBySlot(query);
     }
     List<KeyRange> ranges = new ArrayList<>();
     Optional<RecordKind> kind = Catalogues.kindOf(context, query.table());
@@ -105,12 +103,22 @@ record RecordPages(QueryContext context) {
     return ranges;
   }
 
-  private static List<KeyRange> keysBySlot(Bytes prefix) {
-    List<KeyRange> ranges = new ArrayList<>(Slot.COUNT);
-    for (int slot = 0; slot < Slot.COUNT; slot++) {
-      ranges.add(RowKeys.keysWithPrefix(slot, prefix));
+  private static List<KeyRange> keysBySlot(KvQuery.Scan query) {
+    List<KeyRange> ranges = new ArrayList<>();
+    int last = query.before().map(RecordPages::slotAt).orElse(Slot.COUNT - 1);
+    for (int slot = query.after().map(RecordPages::slotAt).orElse(0); slot <= last; slot++) {
+      ranges.add(RowKeys.keysWithPrefix(slot, query.prefix()));
     }
     return ranges;
+  }
+
+  /** The last slot whose keys begin at or before {@code place}, which may be any bytes; else 0. */
+  private static int slotAt(Bytes place) {
+    int slot = 0;
+    for (int step = Slot.COUNT / 2; step > 0; step /= 2) {
+      slot += RowKeys.slot(RecordKind.KEY, slot + step).from().compareTo(place) <= 0 ? step : 0;
+    }
+    return slot;
   }
 
   private static KeyRange before(KeyRange range, Bytes place) {

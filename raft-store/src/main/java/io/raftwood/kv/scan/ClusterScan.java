@@ -8,6 +8,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;
@@ -45,7 +46,11 @@ public final class ClusterScan {
     this.options = options;
     ScanCursor from = request.from().orElse(ScanCursor.START);
     this.shards = Shard.of(groups, request.table());
-    this.rest = shards.stream().filter(shard -> shard.slots().to() > from.firstSlot()).iterator();
+    this.rest =
+        shards.stream()
+            .filter(shard -> shard.slots().to() > from.firstSlot())
+            .filter(shard -> shard.slots().from() < request.endSlot())
+            .iterator();
     this.next = Optional.of(from);
   }
 
@@ -57,12 +62,25 @@ public final class ClusterScan {
    * @param from empty = the beginning
    * @param size most records of the page, 1..{@link KvLimits#PAGE_RECORDS_MAX}
    * @param withValues whether values are wanted
+   * @param endSlot the slot before which a scan of keys ends; below {@link Slot#COUNT} from level 6
    */
   public record Request(
-      Bytes table, Bytes prefix, Optional<ScanCursor> from, int size, boolean withValues) {
-    /** The names of any keys behind {@code from}. */
-    public static Request ofKeys(ScanCursor from, int size) {
-      return new Request(Bytes.EMPTY, Bytes.EMPTY, Optional.of(from), size, false);
+      Bytes table,
+      Bytes prefix,
+      Optional<ScanCursor> from,
+      int size,
+      boolean withValues,
+      int endSlot) {
+    /** A scan up to the last slot. */
+    public Request(
+        Bytes table, Bytes prefix, Optional<ScanCursor> from, int size, boolean withValues) {
+      this(table, prefix, from, size, withValues, Slot.COUNT);
+    }
+
+    private Optional<Bytes> end() {
+      return endSlot < Slot.COUNT
+          ? Optional.of(ScanCursor.atSlot(endSlot).place())
+          : Optional.empty();
     }
   }
 
@@ -116,7 +134,7 @@ public final class ClusterScan {
             after.isEmpty() ? Optional.empty() : Optional.of(after),
             request.size() - records.size(),
             request.withValues(),
-            before);
+            before.or(request::end));
     return replies
         .of(shard.name(), options, () -> groups.query(shard.name(), query, options))
         .thenApply(KvResult.Page.class::cast);

@@ -56,7 +56,7 @@ public record ScanCursor(int slot, Bytes place) {
   }
 
   /** The slot in which a scan goes on. */
-  int firstSlot() {
+  public int firstSlot() {
     return Math.max(slot, slotOf(place));
   }
 

@@ -35,6 +35,7 @@ final class ObjectReadCodec {
   private static final int SCAN_ELEMENTS = 22;
   private static final int LIST_NAMES = 23;
   private static final int COUNT_NAMES = 24;
+  private static final int PICK_NAME = 25;
   private static final int COMBINE_SETS = 32;
   private static final int COUNT_COMMON = 33;
 
@@ -52,6 +53,7 @@ final class ObjectReadCodec {
     return switch (tag) {
       case LIST_NAMES -> readNames(reader);
       case COUNT_NAMES -> new ObjectRead.CountNames();
+      case PICK_NAME -> new ObjectRead.PickName(reader.u64());
       case COMBINE_SETS ->
           new ObjectRead.CombineSets(
               RedisFields.readOne(reader, OPERATIONS), RedisFields.readKeys(reader));
@@ -63,6 +65,9 @@ final class ObjectReadCodec {
 
   /** The feature level of groups that read {@code query}, which is about objects. */
   static int level(Bytes query) {
+    if (RedisFields.tagOf(query) == PICK_NAME) {
+      return Feature.EVEN_RANDOM_KEYS.level();
+    }
     if (RedisFields.tagOf(query) != LIST_NAMES) {
       return Feature.OBJECTS.level();
     }
@@ -218,6 +223,11 @@ final class ObjectReadCodec {
     @Override
     public ByteWriter countNames(ObjectRead.CountNames query) {
       return RedisFields.start(COUNT_NAMES, 0);
+    }
+
+    @Override
+    public ByteWriter pickName(ObjectRead.PickName query) {
+      return RedisFields.start(PICK_NAME, Long.BYTES).u64(query.seed());
     }
   }
 }

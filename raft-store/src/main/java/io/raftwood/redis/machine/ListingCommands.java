@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
+import io.raftwood.kv.object.RandomName;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
@@ -38,7 +39,7 @@ final class ListingCommands {
 
   private static final int DELETED_OVERHEAD = 200;
 
-  /** The sample size from which {@code RANDOMKEY} chooses. */
+  /** The sample size from which {@code RANDOMKEY} chooses at level 7. */
   private static final int CHOICE = 100;
 
   private final CommandContext context;
@@ -83,6 +84,10 @@ final class ListingCommands {
   private NamesBySlot names(int database, Bytes prefix) {
     return new NamesBySlot(
         context.found(database).context(), prefix, () -> context.account().steps(SEEK_STEPS));
+  }
+
+  private boolean has(Feature feature) {
+    return feature.isEnabledAt(context.found().context().level());
   }
 
   private void chargeSlot(Bytes prefix) {
@@ -151,7 +156,8 @@ final class ListingCommands {
         if (objects) {
           names.objects(slot, type, taker);
         }
-        if (looked.get() >= scan.wanted()) {
+        long skipped = has(Feature.SHORT_TYPED_SCANS) ? names.ofOtherTypes() : 0;
+        if (looked.get() + skipped >= scan.wanted()) {
           matching.endAt(ScanPosition.at(slot + 1));
         }
       }
@@ -160,6 +166,14 @@ final class ListingCommands {
   }
 
   private RedisReply randomKey() {
+    if (has(Feature.EVEN_RANDOM_KEYS)) {
+      return RandomName.pick(
+              context.found().context(),
+              context::seed,
+              slots -> context.account().steps(2L * SEEK_STEPS + (long) slots * SLOT_STEPS))
+          .<RedisReply>map(RedisReply.Bulk::new)
+          .orElse(RedisReply.NIL);
+    }
     List<Bytes> sample = new ArrayList<>();
     Predicate<Bytes> taker = name -> sample.add(name) && sample.size() < CHOICE;
     forEach(context.database(), Bytes.EMPTY, Math.floorMod(context.seed(), Slot.COUNT), taker);

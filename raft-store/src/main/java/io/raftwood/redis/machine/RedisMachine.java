@@ -246,7 +246,7 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public int queryLevel(Bytes query) {
     if (DatabaseCodec.isWrapped(query) || query.equals(DatabaseCodec.SIZES)) {
-      return Feature.DATABASES.level();
+      return Math.max(Feature.DATABASES.level(), RedisReadCodec.level(unwrap(query).payload()));
     }
     return InvocationCodec.isInvocation(query) ? genericLevel(query) : RedisReadCodec.level(query);
   }

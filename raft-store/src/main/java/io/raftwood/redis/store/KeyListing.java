@@ -5,24 +5,28 @@ import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.scan.ClusterScan;
-import io.raftwood.kv.scan.ScanCursor;
-import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.ScanPosition;
 import io.raftwood.redis.codec.DatabaseCodec;
+import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -31,7 +35,7 @@ import java.util.function.LongConsumer;
 /** Executes a {@link RedisListing} across all groups, which must be known. Nothing blocks. */
 record KeyListing(
     GroupClient client, KvGroups groups, RequestOptions options, LongConsumer memory) {
-  /** The sample size from which {@code RANDOMKEY} chooses. */
+  /** The sample size from which {@code RANDOMKEY} chooses below level 8. */
   private static final int CHOICE = 100;
 
   /** Fails as {@link KvGroups#query}. */
@@ -40,7 +44,7 @@ record KeyListing(
       return bounded(KeySearch.search(client, groups, keys.pattern(), options, memory));
     }
     if (listing instanceof RedisListing.Scan scan) {
-      return bounded(SlotScan.scan(client, groups, scan, options, memory));
+      return bounded(new SlotScan(client, groups, scan, options, memory).step());
     }
     if (listing instanceof RedisListing.Sizes) {
       return groups.replanning(options, this::sizes);
@@ -88,16 +92,17 @@ record KeyListing(
     CompletableFuture<Replicated<RedisReply>> sum =
         CompletableFuture.completedFuture(new Replicated<>(new RedisReply.Number(0), -1, false));
     for (KvGroups.Group group : groups.groups()) {
-      sum =
-          sum.thenCombine(
-                  groups
-                      .query(group.name(), new KvQuery.CountAll(), planned)
-                      .thenApply(KeyListing::keys),
-                  KeyListing::plus)
-              .thenCombine(
-                  ObjectScan.count(client, group.slots().from(), planned), KeyListing::plus);
+      sum = sum.thenCombine(size(group, planned), KeyListing::plus);
     }
     return sum;
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> size(
+      KvGroups.Group group, RequestOptions planned) {
+    return groups
+        .query(group.name(), new KvQuery.CountAll(), planned)
+        .thenApply(KeyListing::keys)
+        .thenCombine(ObjectScan.count(client, group.slots().from(), planned), KeyListing::plus);
   }
 
   private static Replicated<RedisReply> keys(Replicated<KvResult> counted) {
@@ -112,47 +117,72 @@ record KeyListing(
     return new Replicated<>(new RedisReply.Number(all), -1, sum.stale() || more.stale());
   }
 
-  /** A random key from a random slot on, wrapping around to slot 0. */
   private CompletableFuture<Replicated<RedisReply>> anyKey() {
-    int slot = ThreadLocalRandom.current().nextInt(Slot.COUNT);
-    return anyKey(slot)
-        .thenCompose(
-            found ->
-                found.value().equals(RedisReply.NIL)
-                    ? anyKey(0)
-                    : CompletableFuture.completedFuture(found));
+    return groups
+        .replanning(
+            options, planned -> shuffled(planned).thenCompose(order -> pick(order, planned)))
+        .exceptionallyCompose(
+            failure ->
+                Futures.cause(failure) instanceof LevelTooLowException
+                    ? sample(ScanPosition.at(ThreadLocalRandom.current().nextInt(Slot.COUNT)), true)
+                    : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<Replicated<RedisReply>> anyKey(int slot) {
-    ObjectScan objects =
-        new ObjectScan(client, groups, options, new SlotRange(slot, Slot.COUNT), Optional.empty());
-    List<Bytes> names = new ArrayList<>();
-    return StepLoop.run(
-            () ->
-                objects
-                    .next()
-                    .thenApply(
-                        found -> {
-                          names.addAll(found.subList(0, Math.min(CHOICE, found.size())));
-                          return names.isEmpty() && objects.hasNext();
-                        }))
-        .thenCombine(
-            firstKeys(ScanCursor.atSlot(slot)),
-            (done, page) -> {
-              page.value().records().forEach(key -> names.add(key.id().name()));
-              return new Replicated<>(oneOf(names), -1, page.stale() || objects.isStale());
-            });
+  /** The groups in a random order, in which each is first by its share of the keys. */
+  private CompletableFuture<List<KvGroups.Group>> shuffled(RequestOptions planned) {
+    List<KvGroups.Group> all = groups.groups();
+    if (all.size() == 1) {
+      return CompletableFuture.completedFuture(all);
+    }
+    Map<KvGroups.Group, CompletableFuture<Double>> draws = new HashMap<>();
+    for (KvGroups.Group group : all) {
+      double draw = ThreadLocalRandom.current().nextExponential();
+      draws.put(
+          group,
+          size(group, planned)
+              .thenApply(size -> draw / ((RedisReply.Number) size.value()).number()));
+    }
+    return CompletableFuture.allOf(draws.values().toArray(CompletableFuture[]::new))
+        .thenApply(
+            done ->
+                all.stream()
+                    .sorted(Comparator.comparing(group -> draws.get(group).join()))
+                    .toList());
   }
 
-  /** The first page that has keys, or the last one. */
-  private CompletableFuture<Replicated<ClusterScan.Page>> firstKeys(ScanCursor from) {
-    return ClusterScan.page(groups, ClusterScan.Request.ofKeys(from, CHOICE), options)
-        .thenCompose(
-            page ->
-                page.value().records().isEmpty() && page.value().next().isPresent()
-                    ? CompletableFuture.completedFuture(page.value().next().get())
-                        .thenComposeAsync(this::firstKeys, options.executor())
-                    : CompletableFuture.completedFuture(page));
+  /** A key of the first of these groups that has a live one. */
+  private CompletableFuture<Replicated<RedisReply>> pick(
+      List<KvGroups.Group> order, RequestOptions planned) {
+    Bytes query =
+        RedisReadCodec.encode(new ObjectRead.PickName(ThreadLocalRandom.current().nextLong()));
+    return client
+        .read(order.get(0).slots().from(), new Query(RedisCommand.FAMILY, query), planned)
+        .thenComposeAsync(
+            done -> {
+              RedisReply key = RedisReplyCodec.decode(done.value());
+              return key.equals(RedisReply.NIL) && order.size() > 1
+                  ? pick(order.subList(1, order.size()), planned)
+                  : CompletableFuture.completedFuture(new Replicated<>(key, -1, done.stale()));
+            },
+            options.executor());
+  }
+
+  /** For groups that cannot pick: one of the first names behind {@code from}. */
+  private CompletableFuture<Replicated<RedisReply>> sample(ScanPosition from, boolean wraps) {
+    RedisListing.Scan scan = new RedisListing.Scan(from, GlobPattern.ALL, CHOICE, Optional.empty());
+    return new SlotScan(client, groups, scan, options, memory)
+        .sample()
+        .thenComposeAsync(
+            found -> {
+              List<Bytes> names = found.value().names();
+              boolean ended = found.value().end().equals(ScanPosition.END);
+              if (!names.isEmpty() || ended && !wraps) {
+                return CompletableFuture.completedFuture(
+                    new Replicated<>(oneOf(names), -1, found.stale()));
+              }
+              return ended ? sample(ScanPosition.at(0), false) : sample(found.value().end(), wraps);
+            },
+            options.executor());
   }
 
   private static RedisReply oneOf(List<Bytes> names) {

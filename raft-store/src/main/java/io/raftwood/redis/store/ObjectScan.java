@@ -36,7 +36,8 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
 
   private final Optional<ObjectType> type;
   private final KvGroups groups;
-  private final SlotRange slots;
+  private SlotRange slots;
+  private int size = KvLimits.PAGE_RECORDS_MAX;
   private RequestOptions options;
   private boolean more = true;
   private Bytes after = Bytes.EMPTY;
@@ -79,11 +80,18 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
         });
   }
 
-  /** Like {@link #next}, but reads only {@code shards}. */
+  /** Like {@link #next()}, but looks at {@code count} objects of a group before {@code endSlot}. */
+  CompletableFuture<List<Bytes>> next(int count, int endSlot) {
+    size = count;
+    slots = new SlotRange(slots.from(), endSlot);
+    return next();
+  }
+
+  /** Like {@link #next()}, but reads only {@code shards}. */
   CompletableFuture<List<Bytes>> nextOf(List<Shard> shards) {
     return (shards.size() == 1
             ? read(shards.get(0), Optional.empty())
-            : MergedPage.read(shards, firstSlot(), KvLimits.PAGE_RECORDS_MAX, this))
+            : MergedPage.read(shards, firstSlot(), size, this))
         .thenApply(
             page -> {
               more = page.last().isPresent();
@@ -92,7 +100,8 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
             });
   }
 
-  private int firstSlot() {
+  /** The slot in which the scan goes on. */
+  int firstSlot() {
     return after.isEmpty() ? slots.from() : Slot.of(after);
   }
 
@@ -103,7 +112,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     if (wanted.isEmpty()) {
       return CompletableFuture.completedFuture(new MergedPage.Part<>(List.of(), Optional.empty()));
     }
-    ObjectRead query = new ObjectRead.ListNames(wanted, after, type, KvLimits.PAGE_RECORDS_MAX);
+    ObjectRead query = new ObjectRead.ListNames(wanted, after, type, size);
     return ask(client, shard.group().slots().from(), query, options, NONE).thenApply(this::take);
   }
 

@@ -1,9 +1,9 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.scan.ClusterScan;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.kv.scan.StepLoop;
@@ -13,21 +13,25 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
 import io.raftwood.redis.ScannedNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
- * One step of {@code SCAN}: whole slots, unless one has too many names for a reply. First the keys,
- * then the objects of the same slots. For one command.
+ * One step of {@code SCAN}: whole slots, unless one has too many names for a reply. Objects and
+ * keys are walked apart. The walk that reaches the count in the lower slot ends the step, and both
+ * then finish that slot. For one command.
  */
 final class SlotScan {
-  /** The extra keys read beyond the count, to see whether the last slot has ended. */
+  /** The names read beyond the count, which in a small store finish the last slot. */
   private static final int SPARE = 10;
 
   private final KvGroups groups;
@@ -35,94 +39,169 @@ final class SlotScan {
   private final RequestOptions options;
   private final ScannedNames matching;
   private final WorkAccount account = WorkAccount.of(WorkAccount.QUERY_MAX);
-  private Optional<ScanCursor> rest;
+  private final List<Walk> walks = new ArrayList<>();
   private boolean stale;
-  private int looked;
-  private long lookedBytes;
-  private int slot;
 
-  private SlotScan(
-      KvGroups groups, RedisListing.Scan scan, RequestOptions options, LongConsumer memory) {
-    this.matching = new ScannedNames(scan.from(), memory);
-    this.groups = groups;
-    this.scan = scan;
-    this.options = options;
-    this.slot = scan.from().slot();
-    this.rest = Optional.of(ScanCursor.atSlot(slot));
-  }
-
-  /** Fails as {@link KvGroups#query}. */
-  static CompletableFuture<Replicated<RedisReply>> scan(
+  SlotScan(
       GroupClient client,
       KvGroups groups,
       RedisListing.Scan scan,
       RequestOptions options,
       LongConsumer memory) {
-    SlotScan step = new SlotScan(groups, scan, options, memory);
-    CompletableFuture<Void> keys =
-        scan.listsStrings() ? StepLoop.run(step::page) : CompletableFuture.completedFuture(null);
-    return keys.thenCompose(
+    this.matching = new ScannedNames(scan.from(), memory);
+    this.groups = groups;
+    this.scan = scan;
+    this.options = options;
+    // Objects first: keys with a prefix cost a seek in each slot up to the end, matching or not.
+    if (scan.listsObjects()) {
+      walks.add(new ObjectWalk(client));
+    }
+    if (scan.listsStrings()) {
+      walks.add(new KeyWalk());
+    }
+  }
+
+  /** The reply to {@code SCAN}. Fails as {@link KvGroups#query}. */
+  CompletableFuture<Replicated<RedisReply>> step() {
+    return each(Walk::count)
+        .thenCompose(done -> each(Walk::finish))
+        .thenApply(done -> new Replicated<>(matching.reply(), -1, stale));
+  }
+
+  /** The names of a step without the rest of its last slot. */
+  CompletableFuture<Replicated<ScannedNames>> sample() {
+    return each(Walk::count)
+        .thenCompose(
             done ->
-                scan.listsObjects()
-                    ? step.objects(client)
+                matching.names().isEmpty()
+                    ? each(Walk::finish)
                     : CompletableFuture.completedFuture(null))
-        .thenApply(done -> new Replicated<>(step.matching.reply(), -1, step.stale));
+        .thenApply(done -> new Replicated<>(matching, -1, stale));
   }
 
-  private CompletableFuture<Boolean> page() {
-    // The first page should suffice; a slot that it did not finish may be large.
-    long size = looked == 0 ? scan.wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
-    ClusterScan.Request page =
-        new ClusterScan.Request(
-            Bytes.EMPTY,
-            scan.pattern().prefix(),
-            rest,
-            (int) Math.min(size, KvLimits.PAGE_RECORDS_MAX),
-            false);
-    return ClusterScan.page(groups, page, options).thenApply(this::take);
+  private CompletableFuture<Void> each(Function<Walk, CompletableFuture<Boolean>> page) {
+    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    for (Walk walk : walks) {
+      all =
+          all.thenCompose(
+              done ->
+                  StepLoop.run(
+                      () ->
+                          walk.slot() < endSlot()
+                              ? page.apply(walk)
+                              : CompletableFuture.completedFuture(false)));
+    }
+    return all;
   }
 
-  /** Takes a page; whether the step goes on. */
-  private boolean take(Replicated<ClusterScan.Page> page) {
-    stale |= page.stale();
-    for (Listed key : page.value().records()) {
-      if (!take(key.id().name())) {
-        return false;
+  private int endSlot() {
+    return matching.end().slotBehind();
+  }
+
+  /** The names of one kind, by slot. */
+  private abstract class Walk {
+    private long looked;
+    private long lookedBytes;
+
+    /** Where the next page begins; {@link Slot#COUNT} if there is none. */
+    abstract int slot();
+
+    /** What is left of the next {@code size} names, if some have expired or are of another type. */
+    abstract CompletableFuture<List<Bytes>> page(int size);
+
+    /** Reads a page; whether the count asks for another. */
+    CompletableFuture<Boolean> count() {
+      int size = (int) Math.min(scan.wanted() + SPARE - looked, KvLimits.PAGE_RECORDS_MAX);
+      long afterwards = looked + size;
+      return page(size)
+          .thenApply(
+              names -> {
+                take(names);
+                looked = afterwards;
+                if (hasEnough()) {
+                  matching.endAt(ScanPosition.at(Math.min(slot() + 1, Slot.COUNT)));
+                }
+                return !hasEnough();
+              });
+    }
+
+    CompletableFuture<Boolean> finish() {
+      return page(KvLimits.PAGE_RECORDS_MAX).thenAccept(this::take).thenApply(done -> true);
+    }
+
+    private boolean hasEnough() {
+      return looked >= scan.wanted() || lookedBytes >= KvLimits.RANGE_BYTES_MAX;
+    }
+
+    private void take(List<Bytes> names) {
+      int last = Slot.COUNT;
+      for (Bytes name : names) {
+        int slot = Slot.of(name);
+        if (slot > last && hasEnough()) {
+          matching.endAt(ScanPosition.at(slot));
+        }
+        if (slot >= endSlot()) {
+          return;
+        }
+        last = slot;
+        looked++;
+        lookedBytes += name.length();
+        if (scan.pattern().matches(name, account::steps)) {
+          matching.add(name, slot);
+        }
       }
     }
-    rest = page.value().next();
-    return rest.isPresent();
   }
 
-  /** Takes the next name by slot; false if the next step begins there. */
-  private boolean take(Bytes name) {
-    int next = Slot.of(name);
-    if (next != slot && (looked >= scan.wanted() || lookedBytes >= KvLimits.RANGE_BYTES_MAX)) {
-      matching.endAt(ScanPosition.at(next));
+  private final class ObjectWalk extends Walk {
+    private final ObjectScan objects;
+
+    ObjectWalk(GroupClient client) {
+      SlotRange slots = new SlotRange(scan.from().slot(), Slot.COUNT);
+      objects = new ObjectScan(client, groups, options, slots, scan.objectType());
     }
-    if (next >= matching.end().slotBehind()) {
-      return false;
+
+    @Override
+    int slot() {
+      return objects.hasNext() ? objects.firstSlot() : Slot.COUNT;
     }
-    slot = next;
-    looked++;
-    lookedBytes += name.length();
-    if (scan.pattern().matches(name, account::steps)) {
-      matching.add(name, next);
+
+    @Override
+    CompletableFuture<List<Bytes>> page(int size) {
+      return objects
+          .next(size, endSlot())
+          .whenComplete((names, failure) -> stale |= objects.isStale());
     }
-    return true;
   }
 
-  private CompletableFuture<Void> objects(GroupClient client) {
-    slot = scan.from().slot();
-    looked = 0;
-    lookedBytes = 0;
-    SlotRange slots = new SlotRange(slot, matching.end().slotBehind());
-    ObjectScan walk = new ObjectScan(client, groups, options, slots, scan.objectType());
-    return StepLoop.run(() -> walk.next().thenApply(names -> takeAll(names) && walk.hasNext()))
-        .thenRun(() -> stale |= walk.isStale());
-  }
+  private final class KeyWalk extends Walk {
+    private Optional<ScanCursor> rest = Optional.of(ScanCursor.atSlot(scan.from().slot()));
 
-  private boolean takeAll(List<Bytes> names) {
-    return names.stream().allMatch(this::take);
+    @Override
+    int slot() {
+      return rest.map(ScanCursor::firstSlot).orElse(Slot.COUNT);
+    }
+
+    @Override
+    CompletableFuture<List<Bytes>> page(int size) {
+      return read(size, endSlot())
+          .exceptionallyCompose(
+              failure ->
+                  Futures.cause(failure) instanceof LevelTooLowException
+                      ? read(size, Slot.COUNT)
+                      : CompletableFuture.failedFuture(failure))
+          .thenApply(
+              page -> {
+                stale |= page.stale();
+                rest = page.value().next();
+                return page.value().records().stream().map(key -> key.id().name()).toList();
+              });
+    }
+
+    private CompletableFuture<Replicated<ClusterScan.Page>> read(int size, int end) {
+      Bytes prefix = scan.pattern().prefix();
+      return ClusterScan.page(
+          groups, new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, end), options);
+    }
   }
 }

@@ -111,6 +111,7 @@ class RedisCodecTest {
         new ObjectRead.ListNames(
             new SlotRange(1, 1024), KEY, Optional.of(ObjectType.SORTED_SET), 1000));
     keeps("count-names", new ObjectRead.CountNames());
+    keeps("pick-name", new ObjectRead.PickName(7));
     keeps("combine-sets", new ObjectRead.CombineSets(SetOperation.UNION, List.of(KEY, OTHER)));
     keeps("count-common", new ObjectRead.CountCommon(List.of(KEY), 3));
   }

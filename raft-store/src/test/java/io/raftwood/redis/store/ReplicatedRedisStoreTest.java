@@ -218,7 +218,10 @@ class ReplicatedRedisStoreTest {
       staying.add("key:" + i);
       put(groups, "key:" + i);
     }
-    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, database -> false);
+    // These groups answer only the queries on records, which suffice at level 7.
+    InMemoryRedis objects = new InMemoryRedis(7);
+    objects.refuseNewerQueries();
+    ReplicatedRedisStore store = new ReplicatedRedisStore(objects, groups, database -> false);
     List<String> met = new ArrayList<>();
     String cursor = "0";
     int steps = 0;

@@ -6,6 +6,7 @@ import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.ObjectNames;
+import io.raftwood.kv.object.RandomName;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisDoubles;
@@ -13,6 +14,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
 import io.raftwood.redis.SetOperation;
 import io.raftwood.redis.machine.command.FoundNames;
+import io.raftwood.redis.machine.command.SeededNumbers;
 import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,6 +241,13 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
     parts.add(page.last().<RedisReply>map(RedisReply.Bulk::new).orElse(RedisReply.NIL));
     page.names().forEach(name -> parts.add(new RedisReply.Bulk(name)));
     return new RedisReply.Array(parts);
+  }
+
+  @Override
+  public RedisReply pickName(ObjectRead.PickName query) {
+    return RandomName.pick(names.context(), new SeededNumbers(query.seed())::next, slots -> {})
+        .<RedisReply>map(RedisReply.Bulk::new)
+        .orElse(RedisReply.NIL);
   }
 
   @Override
