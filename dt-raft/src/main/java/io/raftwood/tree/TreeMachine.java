@@ -3,6 +3,7 @@ package io.raftwood.tree;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
@@ -14,6 +15,7 @@ import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.tree.structure.InnerRowCache;
 import io.raftwood.tree.structure.TreeCatalog;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,6 +60,19 @@ public final class TreeMachine implements TransactionalMachine {
     TreeResult result = decoded.dispatch(changes);
     observer.applied(decoded, result);
     return TreeResultCodec.encode(result);
+  }
+
+  @Override
+  public DryRun dryRun(Bytes command) {
+    TreeCommand decoded = TreeCommandCodec.decode(command);
+    if (decoded instanceof TreeCommand.Load load) {
+      return DryRun.firstThenEach(
+          load.entries(),
+          (scratch, entry) ->
+              new TreeChanges(scratch, TreeObserver.NONE)
+                  .load(new TreeCommand.Load(load.tree(), List.of(entry), Optional.empty())));
+    }
+    return DryRun.of(scratch -> decoded.dispatch(new TreeChanges(scratch, TreeObserver.NONE)));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
@@ -60,6 +61,14 @@ public final class RestoreMachine implements Machine {
   @Override
   public boolean isSettled(StorageView view) {
     return mark(view).isEmpty();
+  }
+
+  @Override
+  public DryRun dryRun(Bytes command) {
+    return RestoreCommand.decode(command) instanceof RestoreCommand.Put put
+        ? DryRun.firstThenEach(
+            put.items(), (scratch, item) -> archive(put.family()).put(scratch, put.rule(), item))
+        : DryRun.NONE;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.raftwood.memory;
 
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,7 +26,7 @@ public final class MemoryMeter {
   private static final ThreadLocal<MemoryMeter> CURRENT = new ThreadLocal<>();
 
   private final WorkingMemory.Grant grant;
-  private final boolean waits;
+  private final LongPredicate grows;
   private long covered = FREE_BYTES;
   private long kept;
   private long scratch;
@@ -39,19 +40,30 @@ public final class MemoryMeter {
     }
   }
 
-  private MemoryMeter(WorkingMemory.Grant grant, boolean waits) {
+  private MemoryMeter(WorkingMemory.Grant grant, LongPredicate grows) {
     this.grant = grant;
-    this.waits = waits;
+    this.grows = grows;
   }
 
   /** For work that blocks until {@code grant} has grown. */
   public static MemoryMeter waiting(WorkingMemory.Grant grant) {
-    return new MemoryMeter(grant, true);
+    return new MemoryMeter(
+        grant,
+        bytes -> {
+          grant.grow(bytes).join();
+          return true;
+        });
   }
 
   /** For work that ends with {@link ExhaustedException} instead. */
   public static MemoryMeter failing(WorkingMemory.Grant grant) {
-    return new MemoryMeter(grant, false);
+    return new MemoryMeter(grant, grant::tryGrow);
+  }
+
+  /** For work that ends with {@link ExhaustedException} beyond {@link #FREE_BYTES}. */
+  public static MemoryMeter withoutGrant() {
+    return new MemoryMeter(
+        WorkingMemory.UNBOUNDED.grant(WorkingMemory.Purpose.APPLY), bytes -> false);
   }
 
   /**
@@ -145,9 +157,7 @@ public final class MemoryMeter {
     }
     // Covering FREE_BYTES more than needed makes the grant grow in steps.
     long needed = kept + scratch;
-    if (waits) {
-      grant.grow(needed).join();
-    } else if (!grant.tryGrow(needed)) {
+    if (!grows.test(needed)) {
       throw new ExhaustedException();
     }
     covered = grant.hasSlot() ? Long.MAX_VALUE : needed + FREE_BYTES;

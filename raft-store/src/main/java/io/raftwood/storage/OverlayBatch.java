@@ -284,6 +284,11 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     base.prefetch(keys);
   }
 
+  @Override
+  public Optional<ReadAhead> readAhead() {
+    return base.readAhead();
+  }
+
   private NavigableMap<Bytes, Row> sorted() {
     if (sorted.isEmpty()) {
       NavigableMap<Bytes, Row> byKey = new TreeMap<>();

@@ -19,6 +19,11 @@ public interface StorageView {
    */
   default void prefetch(List<Bytes> keys) {}
 
+  /** Present for a batch of a tablet on disk, but not for metered or prefixed views of it. */
+  default Optional<ReadAhead> readAhead() {
+    return Optional.empty();
+  }
+
   /**
    * The entries of {@code range} in ascending key order. The cursor shows one moment: that of the
    * call. It must be closed.

@@ -14,6 +14,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
@@ -64,6 +65,15 @@ public final class KvMachine implements TransactionalMachine {
   public Optional<Bytes> replaces(Bytes command, int level) {
     return KvCommandCodec.written(command)
         .map(RecordLocation.isByName(level) ? RowKeys::named : RowKeys::record);
+  }
+
+  /** A purge announces its own dry runs, once it knows where it begins. */
+  @Override
+  public DryRun dryRun(Bytes command) {
+    KvCommand decoded = KvCommandCodec.decode(command);
+    return decoded instanceof KvCommand.PurgeExpired
+        ? DryRun.NONE
+        : DryRun.of(scratch -> decoded.dispatch(new RecordWriter(scratch, () -> {})));
   }
 
   @Override

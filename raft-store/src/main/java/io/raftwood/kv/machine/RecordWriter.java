@@ -24,11 +24,14 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * Applies one command on records.
@@ -145,14 +148,12 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
   public KvResult purgeExpired(KvCommand.PurgeExpired command) {
     List<Integer> due = dueDatabases();
     if (due.isEmpty()) {
-      return purge(command.limit());
+      return purge(0, command.limit());
     }
     // Database 0 and one other share the limit. The others take turns, so that none starves.
     int turn = due.get((int) ((context.revision() * TURN_FACTOR >>> Integer.SIZE) % due.size()));
-    KvResult.Purged first = purge(command.limit() / 2);
-    KvResult.Purged other =
-        new RecordWriter(Databases.in(turn, context), expired)
-            .purge(command.limit() - first.removed());
+    KvResult.Purged first = purge(0, command.limit() / 2);
+    KvResult.Purged other = purge(turn, command.limit() - first.removed());
     return new KvResult.Purged(
         first.removed() + other.removed(), first.more() || other.more() || due.size() > 1);
   }
@@ -171,10 +172,30 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     return ExpiryPurger.due(database, context.clockMillis()).isPresent();
   }
 
-  private KvResult.Purged purge(int limit) {
+  private KvResult.Purged purge(int database, int limit) {
+    return new RecordWriter(Databases.in(database, context), expired)
+        .purge(
+            limit,
+            due ->
+                DryRun.eachKey(
+                        due,
+                        limit,
+                        (scratch, key) ->
+                            new RecordWriter(scratch, () -> {})
+                                .removeExpired(key, new PurgeBudget(limit, scratch.level())))
+                    .in(scratch -> Databases.in(database, scratch))
+                    .expectIn(context));
+  }
+
+  /** Tells {@code begins} what earlier purges, committed or not, have left of the expiry index. */
+  private KvResult.Purged purge(int limit, Consumer<KeyRange> begins) {
     PurgeBudget budget = new PurgeBudget(limit, context.level());
-    try (StorageCursor cursor = context.batch().scan(RowKeys.expiredAt(context.clockMillis()))) {
-      while (cursor.next()) {
+    KeyRange due = RowKeys.expiredAt(context.clockMillis());
+    try (StorageCursor cursor = context.batch().scan(due)) {
+      for (boolean first = true; cursor.next(); first = false) {
+        if (first) {
+          begins.accept(new KeyRange(cursor.key(), due.to()));
+        }
         if (!budget.isLeft() || !removeExpired(cursor.key(), budget)) {
           return new KvResult.Purged(limit - budget.rowsLeft(), true);
         }

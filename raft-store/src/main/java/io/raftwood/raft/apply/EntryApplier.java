@@ -23,6 +23,7 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
@@ -194,7 +195,12 @@ public final class EntryApplier {
     if (entry.commands().get(0).family() == KernelCommand.FAMILY) {
       return applyKernel(batch, entry.commands().get(0), next);
     }
-    return applyAll(batch, entry.commands(), next);
+    new EntryDryRun(machines, entry.commands()).expectIn(kernelContext(batch, next));
+    try {
+      return applyAll(batch, entry.commands(), next);
+    } finally {
+      batch.readAhead().ifPresent(ReadAhead::clear);
+    }
   }
 
   private AppliedEntry applyKernel(StorageBatch batch, Command command, Position next) {

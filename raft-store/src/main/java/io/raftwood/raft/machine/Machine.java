@@ -96,6 +96,11 @@ public interface Machine {
     return Optional.empty();
   }
 
+  /** What reads the rows that {@code command} will need. Asked from any thread; may throw. */
+  default DryRun dryRun(Bytes command) {
+    return DryRun.NONE;
+  }
+
   /**
    * A hash of what {@code payload}, a command or a transaction's query, does: by default its format
    * and tag. The leader expects those of one kind and size to take equally long. Asked from any

@@ -13,6 +13,7 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
@@ -212,6 +213,26 @@ public final class RedisMachine implements TransactionalMachine {
     return RedisWriteCodec.firstKey(inner.payload())
         .map(key -> ofObject ? StoredObject.row(key) : StoredKey.row(key, level))
         .map(row -> inner.database() == 0 ? row : Databases.prefix(inner.database()).concat(row));
+  }
+
+  @Override
+  public DryRun dryRun(Bytes command) {
+    return dryRun(
+        AllowanceCodec.unmarked(command), write -> RedisDryRuns.of(RedisWriteCodec.decode(write)));
+  }
+
+  private static DryRun dryRun(Bytes payload, Function<Bytes, DryRun> ofRecord) {
+    if (InvocationCodec.isInvocation(payload)) {
+      Invocation invocation = InvocationCodec.decode(payload);
+      return scratch -> RedisDryRuns.of(spec(invocation, scratch.level()), invocation).run(scratch);
+    }
+    Wrapped inner = unwrap(payload);
+    return RedisDryRuns.in(inner.database(), ofRecord.apply(inner.payload()));
+  }
+
+  @Override
+  public DryRun dryRunOfQuery(Bytes query) {
+    return dryRun(query, read -> RedisDryRuns.of(RedisReadCodec.decode(read)));
   }
 
   @Override

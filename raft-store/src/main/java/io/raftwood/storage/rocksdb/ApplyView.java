@@ -3,8 +3,10 @@ package io.raftwood.storage.rocksdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryPlan;
 import io.raftwood.storage.CacheCounter;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.List;
@@ -25,14 +27,15 @@ final class ApplyView implements StorageView {
   /** After so many changed rows without a scan, windows are not worth their upkeep. */
   static final int IDLE_CHANGES_MAX = 1 << 15;
 
-  /** No command is charged for a read-ahead, which may end at a large value. */
-  private static final int READ_AHEADS_PER_COMMIT = 8;
+  /** No command is charged for extending a window, which may end at a large value. */
+  private static final int EXTENSIONS_PER_COMMIT = 8;
 
   private final StorageView tablet;
+  private final ReadAhead ahead;
   private final Caches caches;
   private long owner;
   private long commits;
-  private long readAheads;
+  private long extensions;
 
   /** There are windows only while this is positive. */
   private int changesLeft;
@@ -53,7 +56,8 @@ final class ApplyView implements StorageView {
     }
   }
 
-  ApplyView(StorageView tablet, Caches caches) {
+  ApplyView(StorageView tablet, DiskReads disk, Caches caches) {
+    this.ahead = new ReadAhead(tablet, disk);
     this.tablet = tablet;
     this.caches = caches;
     forget();
@@ -71,7 +75,7 @@ final class ApplyView implements StorageView {
       return scriptRow(key);
     }
     Window window = windowWith(key);
-    return window == null ? tablet.get(key) : window.get(key);
+    return window == null ? ahead.get(key) : window.get(key);
   }
 
   private Optional<Bytes> scriptRow(Bytes key) {
@@ -100,6 +104,11 @@ final class ApplyView implements StorageView {
   }
 
   @Override
+  public Optional<ReadAhead> readAhead() {
+    return Optional.of(ahead);
+  }
+
+  @Override
   public StorageCursor scan(KeyRange range) {
     return cursor(range, false);
   }
@@ -110,6 +119,7 @@ final class ApplyView implements StorageView {
   }
 
   private StorageCursor cursor(KeyRange range, boolean backward) {
+    ahead.noticeMisses();
     Optional<Bytes> object = KeySections.object(range);
     if (object.isEmpty() || range.isEmpty()) {
       return backward ? tablet.scanBackward(range) : tablet.scan(range);
@@ -127,7 +137,7 @@ final class ApplyView implements StorageView {
         range,
         backward,
         caches.windows().get(owner, object.get()),
-        new WindowCursor.Keeper(found, () -> readAheads++ < READ_AHEADS_PER_COMMIT));
+        new WindowCursor.Keeper(found, () -> extensions++ < EXTENSIONS_PER_COMMIT));
   }
 
   private void keep(Bytes object, Window window) {
@@ -137,7 +147,7 @@ final class ApplyView implements StorageView {
   /** Follows a commit that the tablet has taken. */
   void committed(OverlayBatch batch) {
     commits++;
-    readAheads = 0;
+    extensions = 0;
     if (changesLeft > batch.changes()) {
       changesLeft -= batch.changes();
       // First, since a window that began after its object's first row would lack that.

@@ -60,7 +60,7 @@ final class RocksDbTablet implements Tablet {
     compactions = new Compactions(db);
     garbage = new DeletedSpace(db, blobs, compactions, shared.compactionBytes());
     rows = new CommittedRows(db, shared, garbage);
-    applying = new ApplyView(this, shared.applying());
+    applying = new ApplyView(this, disk(), shared.applying());
     shared.shapes().adjust(db);
     shared.brake().watch(group, compactions);
     scans = new Scans(gate, db, shared.reading(), rows.gaps(), new ScanCompactions(this::compact));

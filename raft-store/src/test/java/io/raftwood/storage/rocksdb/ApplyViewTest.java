@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.OverlayBatch;
@@ -31,6 +32,7 @@ class ApplyViewTest {
   private final ApplyView view =
       new ApplyView(
           new Counting(),
+          DiskReads.INLINE,
           new ApplyView.Caches(
               new ApplyCache<>(CACHE_BYTES),
               new ApplyCache<>(CACHE_BYTES),

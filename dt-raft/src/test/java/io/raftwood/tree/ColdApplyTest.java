@@ -1,0 +1,317 @@
+package io.raftwood.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.backup.RestoreCommand;
+import io.raftwood.backup.RestoreMachine;
+import io.raftwood.backup.RestoreRule;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cache.CacheCommand;
+import io.raftwood.cache.CacheCommandCodec;
+import io.raftwood.cache.CacheId;
+import io.raftwood.cache.machine.CacheActivity;
+import io.raftwood.cache.machine.CacheMachine;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.apply.AppliedEntry;
+import io.raftwood.raft.apply.EntryApplier;
+import io.raftwood.raft.apply.StateHash;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.storage.DiskReads;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageException;
+import io.raftwood.storage.Tablet;
+import io.raftwood.storage.TabletStore;
+import io.raftwood.storage.rocksdb.RocksDbSettings;
+import io.raftwood.storage.rocksdb.RocksDbTabletStore;
+import io.raftwood.tree.model.Fanout;
+import io.raftwood.tree.model.TreeCommand;
+import io.raftwood.tree.model.TreeEntry;
+import io.raftwood.tree.model.TreeId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A replica that has just started replays, with empty caches, what one in memory has applied. */
+class ColdApplyTest {
+  private static final int NAMED = 32;
+
+  /** So many rows fill a block. */
+  private static final int APART = 8;
+
+  private static final String PADDING = "x".repeat(2100);
+  private static final Bytes VALUE = Bytes.utf8(PADDING);
+  private static final TreeId TREE = TreeId.of("tree");
+  private static final Step STRINGS = call(0, "mset", "k# @");
+  private static final Step MSET = call(0, "mset", "k# new");
+
+  @TempDir private Path directory;
+
+  private final DiskReads disk = new DiskReads(16);
+  private final AtomicLong readsOfApply = new AtomicLong();
+  private final AtomicLong readsAhead = new AtomicLong();
+
+  /** Writes to the rows with these numbers. */
+  private interface Step extends BiConsumer<InMemoryRedis, List<String>> {}
+
+  private record Kind(Step fill, Step entry) {}
+
+  static Stream<Named<Kind>> kinds() {
+    Step hashes = singly("hset h# f @");
+    Step fields = call(0, "hset h", "f# @");
+    Step members = call(0, "sadd s", "#@");
+    Step puts = entry(n -> kv(new KvCommand.Put(RecordId.key(n), VALUE, 0, 0)));
+    Step cached = entry(n -> cache(new CacheCommand.Put(CacheId.key(n), VALUE, 1)));
+    Step loaded =
+        (group, numbers) ->
+            group.apply(
+                tree(
+                    new TreeCommand.Load(
+                        TREE,
+                        numbers.stream().map(n -> new TreeEntry(Bytes.utf8(n), VALUE)).toList(),
+                        Optional.of(Fanout.DEFAULT))));
+    return Stream.of(
+        kind("MSET", STRINGS, MSET),
+        kind("DEL in a database", call(3, "mset", "k# @"), call(3, "del", "k#")),
+        kind("DEL of hashes", hashes, call(0, "del", "h#")),
+        kind("HSET", fields, fields),
+        kind("HEXPIRE", fields, call(0, "hexpire h 100 fields " + NAMED, "f#")),
+        kind("SADD", members, members),
+        kind("SREM", members, call(0, "srem s", "#@")),
+        kind("ZADD", call(0, "zadd z", "# #@"), call(0, "zadd z", "#.5 #@")),
+        kind("SUNIONSTORE", singly("sadd s# @"), call(0, "sunionstore to", "s#")),
+        kind("MULTI with pops", singly("rpush l# @"), multi("lpop l#")),
+        kind("MULTI with reads", STRINGS, multi("get k#")),
+        kind(
+            "a script",
+            hashes,
+            call(
+                0,
+                "eval for\t_,k\tin\tipairs(KEYS)do\tredis.call('hset',k,'f',1)end " + NAMED,
+                "h#")),
+        kind("puts", puts, puts),
+        kind(
+            "a bundle",
+            puts,
+            (group, numbers) ->
+                group.apply(
+                    BundleCodec.ofCommands(
+                        commands(numbers, n -> kv(new KvCommand.Delete(RecordId.key(n), 0)))))),
+        kind("an import", puts, ColdApplyTest::overwrite),
+        kind(
+            "a purge",
+            (group, numbers) -> numbers.forEach(n -> group.callIn(3, words("setex k# 1 @", n))),
+            later(kv(new KvCommand.PurgeExpired(1000)))),
+        kind("the cache", cached, cached),
+        kind("the cache's purge", cached, later(cache(new CacheCommand.Purge(1000)))),
+        kind("a tree's load", loaded, loaded),
+        kind(
+            "a tree's entries",
+            loaded,
+            entry(n -> tree(new TreeCommand.Delete(TREE, n, Optional.empty())))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void applyLeavesTheReadsToThePool(Kind kind) {
+    replay(kind, () -> {});
+
+    assertThat(readsAhead.get()).isGreaterThan(NAMED / 2);
+    assertThat(disk.usage(DiskReads.Lane.AHEAD).total()).isGreaterThan(NAMED / 2);
+    assertThat(readsOfApply.get()).isLessThan(NAMED / 4);
+  }
+
+  @Test
+  void anMsetHasEightReadsInFlight() {
+    AtomicInteger held = new AtomicInteger();
+    CompletableFuture<Void> eight = new CompletableFuture<>();
+
+    replay(
+        new Kind(STRINGS, MSET),
+        () -> {
+          if (held.incrementAndGet() == 8) {
+            eight.complete(null);
+          }
+          eight.orTimeout(1, TimeUnit.MINUTES).join();
+        });
+
+    assertThat(eight).isCompleted();
+  }
+
+  @Test
+  void aReadThatFailsAheadChangesNothing() {
+    replay(
+        new Kind(STRINGS, MSET),
+        () -> {
+          if (DiskReads.isPoolThread()) {
+            throw new StorageException("injected");
+          }
+        });
+
+    assertThat(readsAhead.get()).isPositive();
+  }
+
+  /** Asserts that results, rows and counters are those of an apply that does not read ahead. */
+  private void replay(Kind kind, Runnable onRead) {
+    ExpiryCounts expired = new ExpiryCounts();
+    List<Machine> machines =
+        new ArrayList<>(
+            List.of(
+                new TreeMachine(),
+                new CacheMachine(new CacheActivity()),
+                new RestoreMachine(List.of(new RecordArchive()))));
+    InMemoryRedis model = new InMemoryRedis(FeatureLevel.NEWEST, machines.toArray(Machine[]::new));
+    machines.addAll(List.of(new KvMachine(expired), new RedisMachine()));
+    kind.fill().accept(model, numbers(NAMED * APART, 1));
+    Tablet inMemory = new InMemoryTablet("data-0");
+    copy(model.tablet(), inMemory);
+    List<Bytes> log = new ArrayList<>();
+    model.onEntry(log::add);
+    kind.entry().accept(model, numbers(NAMED, APART));
+    assertThat(log).hasSize(1);
+
+    try (TabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
+        Tablet tablet = store.open("data-0")) {
+      copy(inMemory, tablet);
+    }
+    try (TabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT, disk);
+        Tablet tablet = store.open("data-0")) {
+      EntryApplier applier = new EntryApplier(machines);
+      applier.load(tablet);
+      long index = applier.position().index() + 1;
+      StorageBatch batch = tablet.newBatch();
+      Runnable stop =
+          disk.listen(
+              (reads, nanos) -> {
+                disk.assumeSlow();
+                (DiskReads.isPoolThread() ? readsAhead : readsOfApply).addAndGet(reads);
+                onRead.run();
+              });
+      AppliedEntry applied = applier.apply(batch, index, 1, log.get(0));
+      stop.run();
+      tablet.commit(batch);
+
+      assertThat(StateHash.of(tablet)).isEqualTo(StateHash.of(model.tablet()));
+      assertThat(expired.keys().sum()).isEqualTo(model.expiredKeys());
+      applier.load(inMemory);
+      assertThat(applied).isEqualTo(applier.apply(inMemory.newBatch(), index, 1, log.get(0)));
+    }
+  }
+
+  private static void copy(Tablet from, Tablet to) {
+    StorageBatch batch = to.newBatch();
+    try (StorageCursor rows = from.scan(KeyRange.ALL)) {
+      while (rows.next()) {
+        batch.put(rows.key(), rows.value());
+      }
+    }
+    to.commit(batch);
+  }
+
+  private static Named<Kind> kind(String name, Step fill, Step entry) {
+    return Named.of(name, new Kind(fill, entry));
+  }
+
+  private static List<String> numbers(int count, int apart) {
+    return IntStream.range(0, count).mapToObj(i -> Integer.toString(1000 + i * apart)).toList();
+  }
+
+  /** In a template, {@code #} stands for the number and {@code @} for the padding. */
+  private static List<Bytes> words(String template, String number) {
+    return Stream.of(template.replace("#", number).replace("@", PADDING).split(" ", 0))
+        .map(Bytes::utf8)
+        .toList();
+  }
+
+  private static Step call(int database, String start, String part) {
+    return (group, numbers) -> {
+      List<Bytes> call = new ArrayList<>(words(start, ""));
+      numbers.forEach(n -> call.addAll(words(part, n)));
+      assertThat(group.callIn(database, call)).isNotInstanceOf(RedisReply.Error.class);
+    };
+  }
+
+  private static Step singly(String call) {
+    return (group, numbers) -> numbers.forEach(n -> group.call(words(call, n)));
+  }
+
+  private static Step multi(String call) {
+    return (group, numbers) -> {
+      List<RedisCommand> steps = new ArrayList<>();
+      numbers.forEach(n -> steps.add(CommandTable.parse(words(call, n)).orElseThrow()));
+      steps.add(CommandTable.parse(words("incr done", "")).orElseThrow());
+      group.execute(new RedisTransaction(Map.of(), steps), TestOptions.INLINE).join();
+    };
+  }
+
+  private static Step entry(Function<Bytes, Command> command) {
+    return (group, numbers) -> group.applyAll(commands(numbers, command));
+  }
+
+  private static List<Command> commands(List<String> numbers, Function<Bytes, Command> command) {
+    return numbers.stream().map(Bytes::utf8).map(command).toList();
+  }
+
+  private static Step later(Command purge) {
+    return (group, numbers) -> {
+      group.pass(5000);
+      group.apply(purge);
+    };
+  }
+
+  private static void overwrite(InMemoryRedis group, List<String> numbers) {
+    List<Bytes> items =
+        numbers.stream()
+            .map(n -> new RecordItem(RecordId.key(Bytes.utf8(n)), 5, 1, 0, VALUE).encode())
+            .toList();
+    RestoreCommand put =
+        new RestoreCommand.Put(
+            Bytes.wrap(new byte[16]), RestoreRule.OVERWRITE, KvCommand.FAMILY, items);
+    group.apply(Command.of(RestoreCommand.FAMILY, put.encode()));
+  }
+
+  private static Command kv(KvCommand command) {
+    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
+  }
+
+  private static Command cache(CacheCommand command) {
+    return Command.of(CacheCommand.FAMILY, CacheCommandCodec.encode(command));
+  }
+
+  private static Command tree(TreeCommand command) {
+    return Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command));
+  }
+}

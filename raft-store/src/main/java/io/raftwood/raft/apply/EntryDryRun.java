@@ -1,0 +1,66 @@
+package io.raftwood.raft.apply;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.DryRun;
+import io.raftwood.raft.machine.TransactionalMachine;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The dry runs of an entry's commands, with those in bundles and transactions. */
+record EntryDryRun(MachineTable machines, List<Command> commands) implements DryRun {
+  /** A longer command is not decoded a second time: its values cost more than its lookups. */
+  private static final int COMMAND_BYTES_MAX = 4 << 20;
+
+  /** As a part of a bundle, as a step, and as arguments. */
+  private static final int DECODED_COPIES = 3;
+
+  @Override
+  public Stream<DryRun> run(ApplyContext scratch) {
+    return commands.stream()
+        .filter(command -> command.payload().length() <= COMMAND_BYTES_MAX)
+        .map(this::reserving);
+  }
+
+  /** Runs when apply's thread draws the command, and so on the entry's meter. */
+  private DryRun reserving(Command command) {
+    MemoryMeter.keep(DECODED_COPIES * MemoryMeter.footprint(command.payload().length()));
+    return ofCommand(command.family(), command.payload());
+  }
+
+  private DryRun ofCommand(int family, Bytes payload) {
+    return scratch ->
+        switch (family) {
+          case BundleCodec.FAMILY ->
+              BundleCodec.commands(payload).stream()
+                  .map(part -> ofCommand(part.family(), part.payload()));
+          case Transaction.FAMILY -> parts(TransactionCodec.decode(payload));
+          default -> machines.find(family).orElseThrow().dryRun(payload).run(scratch);
+        };
+  }
+
+  private Stream<DryRun> parts(Transaction transaction) {
+    return Stream.concat(
+        transaction.conditions().stream()
+            .map(Transaction.Condition::query)
+            .map(query -> ofQuery(query.family(), query.payload())),
+        Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
+            .map(
+                step ->
+                    step.writes()
+                        ? ofCommand(step.family(), step.payload())
+                        : ofQuery(step.family(), step.payload())));
+  }
+
+  private DryRun ofQuery(int family, Bytes payload) {
+    return scratch ->
+        ((TransactionalMachine) machines.find(family).orElseThrow())
+            .dryRunOfQuery(payload)
+            .run(scratch);
+  }
+}
