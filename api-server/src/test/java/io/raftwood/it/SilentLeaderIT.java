@@ -72,7 +72,6 @@ class SilentLeaderIT {
     List<Integer> ofCluster = ports.subList(NODES, ports.size());
     try (RaftRelays relays = new RaftRelays(ofCluster);
         ProcessCluster cluster = ProcessCluster.open(spec(relays), directory, ofCluster)) {
-      cluster.startAll();
       try (Connections first = new Connections(cluster, 0, "setup")) {
         first.tree("create", "", 0);
         for (int i = 0; i < PIPELINED; i++) {
@@ -122,6 +121,7 @@ class SilentLeaderIT {
       awaitProgress(cluster, clients, done);
       fault.strike(leader);
       long struck = System.nanoTime();
+      cluster.awaitLeader(GROUP, leader);
       awaitProgress(cluster, clients, done);
       double seconds = (System.nanoTime() - struck) / 1e9;
       clients.stop(LIMIT);
