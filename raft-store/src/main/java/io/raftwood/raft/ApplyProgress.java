@@ -10,6 +10,6 @@ public interface ApplyProgress {
   /** The next command begins; without {@code budgetLeft} it may be refused at no cost. */
   default void begins(boolean budgetLeft) {}
 
-  /** That command has its result. */
-  default void ends() {}
+  /** That command has its result. It spent {@code aheadNanos} reading ahead for the whole entry. */
+  default void ends(long aheadNanos) {}
 }

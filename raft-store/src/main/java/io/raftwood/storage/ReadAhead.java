@@ -24,6 +24,7 @@ public final class ReadAhead {
   private final DiskReads disk;
   private final Deque<Iterator<Probe>> expected = new ArrayDeque<>();
   private long knownReads;
+  private long waitedNanos;
 
   /** Reads that depend on each other. May run twice and on any thread; a failure is ignored. */
   @FunctionalInterface
@@ -56,7 +57,9 @@ public final class ReadAhead {
     try {
       return DiskReads.limited(0, () -> tablet.get(key));
     } catch (CacheMissException e) {
+      long began = System.nanoTime();
       runProbes();
+      waitedNanos += System.nanoTime() - began;
       Optional<Bytes> row = tablet.get(key);
       knownReads = DiskReads.ofThread();
       return row;
@@ -69,6 +72,13 @@ public final class ReadAhead {
       runProbes();
       knownReads = DiskReads.ofThread();
     }
+  }
+
+  /** How long apply has waited for probes since the last call; for estimates of cost only. */
+  public long drainWaitedNanos() {
+    long nanos = waitedNanos;
+    waitedNanos = 0;
+    return nanos;
   }
 
   private void runProbes() {

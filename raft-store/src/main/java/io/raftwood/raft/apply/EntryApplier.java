@@ -292,7 +292,7 @@ public final class EntryApplier {
       Bytes result = stored.remembered(command).orElseGet(() -> contained(command));
       MemoryMeter.reset(memory);
       MemoryMeter.keep(result.length());
-      progress.ends();
+      progress.ends(batch.readAhead().map(ReadAhead::drainWaitedNanos).orElse(0L));
       return result;
     }
 

@@ -20,7 +20,7 @@ final class ApplyTimer implements ApplyProgress {
   private boolean runs;
   private long lapNanos;
 
-  /** The time outside of commands, mostly reading ahead for them; shared out by their sizes. */
+  /** The time that serves all commands, mostly reading ahead; shared out by their sizes. */
   private long commonNanos;
 
   ApplyTimer(List<Proposal> entry, LongSupplier nanoTime) {
@@ -37,8 +37,9 @@ final class ApplyTimer implements ApplyProgress {
   }
 
   @Override
-  public void ends() {
-    long nanos = lap();
+  public void ends(long aheadNanos) {
+    commonNanos += aheadNanos;
+    long nanos = Math.max(0, lap() - aheadNanos);
     if (done < took.length) {
       took[done++] = runs ? nanos : REFUSED;
       if (done == took.length) {

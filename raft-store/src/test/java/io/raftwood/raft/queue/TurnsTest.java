@@ -144,9 +144,24 @@ class TurnsTest {
     submit("slow", SLOW);
     ApplyProgress progress = sink.sent.get(0).outcome().applying();
     progress.begins(false);
-    progress.ends();
+    progress.ends(0);
 
     assertThat(costs.fillsTurn(command("slow", SLOW))).isTrue();
+  }
+
+  @Test
+  void theCommandThatStartsAReadAheadPaysOnlyItsShare() {
+    Command both = bundle("set", "long".repeat(100));
+    queue.submit(both, LATER, Duration.ZERO, costs.estimate(both));
+    ApplyProgress progress = sink.sent.get(0).outcome().applying();
+    progress.begins(true);
+    now += 2 * Turns.NANOS;
+    progress.ends(2 * Turns.NANOS);
+    progress.begins(true);
+    progress.ends(0);
+
+    assertThat(costs.fillsTurn(bundle("set"))).isFalse();
+    assertThat(costs.fillsTurn(bundle("long".repeat(100)))).isTrue();
   }
 
   @Test
@@ -213,7 +228,7 @@ class TurnsTest {
       now += ahead;
       progress.begins(true);
       now += nanos - ahead;
-      progress.ends();
+      progress.ends(0);
       order.add(word(payload, 0));
     }
     entry.applied(applied);
