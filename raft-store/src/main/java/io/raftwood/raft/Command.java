@@ -16,6 +16,9 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload,
   /** Longest idempotency key, in bytes. */
   public static final int IDEMPOTENCY_KEY_BYTES_MAX = 128;
 
+  /** The kind of the commands that a leader keeps in their order of arrival, whatever they cost. */
+  public static final int ORDERED_KIND = Integer.MIN_VALUE;
+
   public Command {
     if (family < 0 || family > 255) {
       throw new IllegalArgumentException("family " + family + " is not within 0..255");

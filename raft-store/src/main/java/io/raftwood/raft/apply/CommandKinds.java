@@ -28,13 +28,15 @@ public final class CommandKinds {
     this.machines = new MachineTable(machines);
   }
 
-  /** A hash of the kind of {@code command}, which is no bundle. */
+  /** A hash of the kind of {@code command}, which is no bundle; or {@link Command#ORDERED_KIND}. */
   public long of(Command command) {
     int bytes = command.payload().length();
     // Decoding would copy a large command, which has an entry to itself anyway.
     long operation = bytes > ProposalSettings.ENTRY_BYTES ? 0 : operation(command);
     int magnitude = (Integer.numberOfLeadingZeros(bytes | SMALL_BYTES) - 1) / 2;
-    return mix(mix(operation, command.family()), magnitude);
+    return operation == Command.ORDERED_KIND
+        ? operation
+        : mix(mix(operation, command.family()), magnitude);
   }
 
   private long operation(Command command) {
@@ -48,7 +50,8 @@ public final class CommandKinds {
   }
 
   private long operation(int family, Bytes payload) {
-    return mix(machines.find(family).map(machine -> machine.kind(payload)).orElse(0), family);
+    int kind = machines.find(family).map(machine -> machine.kind(payload)).orElse(0);
+    return kind == Command.ORDERED_KIND ? kind : mix(kind, family);
   }
 
   /** Order and repetition do not count: each run of a mixed pipeline would be a new kind. */

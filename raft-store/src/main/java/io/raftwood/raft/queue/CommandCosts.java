@@ -37,11 +37,15 @@ public final class CommandCosts {
 
   /** The expected time of a command, which follows what is learned while the command waits. */
   public static final class Estimate {
-    static final Estimate NONE = new Estimate(List.of());
+    static final Estimate NONE = new Estimate(List.of(), false);
 
     final List<Part> parts;
 
-    private Estimate(List<Part> parts) {
+    /** Whether a part is of {@link Command#ORDERED_KIND}. */
+    final boolean ordered;
+
+    private Estimate(List<Part> parts, boolean ordered) {
+      this.ordered = ordered;
       this.parts = parts;
     }
 
@@ -71,18 +75,28 @@ public final class CommandCosts {
     }
     List<Command> commands = partsOf(command);
     List<Part> parts = new ArrayList<>(commands.size());
+    boolean ordered = false;
     for (Command part : commands) {
-      parts.add(new Part(enter(kinds.applyAsLong(part), part.family()), part.payload().length()));
+      long kind = kinds.applyAsLong(part);
+      ordered |= kind == Command.ORDERED_KIND;
+      parts.add(new Part(enter(kind, part.family()), part.payload().length()));
     }
-    return new Estimate(parts);
+    return new Estimate(parts, ordered);
   }
 
-  /** Whether {@code command} would be expected to take a whole turn if it were submitted now. */
+  /**
+   * Whether {@code command} would be expected to take a whole turn if it were submitted now. Never
+   * if it has an ordered part, which could be overtaken while it is declined and sent again.
+   */
   public boolean fillsTurn(Command command) {
     Set<Long> unknown = new HashSet<>();
     long sum = 0;
     for (Command part : partsOf(command)) {
-      sum += peek(kinds.applyAsLong(part), part.family(), unknown);
+      long kind = kinds.applyAsLong(part);
+      if (kind == Command.ORDERED_KIND) {
+        return false;
+      }
+      sum += peek(kind, part.family(), unknown);
     }
     return sum >= Turns.NANOS;
   }

@@ -1,6 +1,7 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.raft.ProposalSettings;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -17,8 +18,9 @@ import java.util.function.ToLongFunction;
  * all fit into one turn. In a backlog, entries of the oldest alternate with entries of the
  * cheapest: nobody starves, and a cheap command waits for at most two expensive ones.
  *
- * <p>Any two commands here are concurrent, since whoever needs an order waits for a reply or sends
- * a bundle. Thread-safe, but one thread at a time packs.
+ * <p>Commands of {@link io.raftwood.raft.Command#ORDERED_KIND} never pass each other. Anyone else
+ * who needs an order waits for a reply or sends a bundle. Thread-safe, but one thread at a time
+ * packs.
  */
 final class Turns {
   /** An entry is filled up to this expected time of apply. Its fixed costs are small beside it. */
@@ -95,10 +97,19 @@ final class Turns {
     ToLongFunction<KindCost> costs = kind -> read.computeIfAbsent(kind, KindCost::nanos);
     long first = weight(oldest, costs);
     long below = idle && first > NANOS ? Long.MAX_VALUE : Math.min(first, NANOS);
-    return waiting.stream()
-        .filter(Proposal::mayOvertake)
-        .map(proposal -> new Weighed(proposal, weight(proposal, costs)))
-        .filter(one -> one.weight() < below && one.weight() != first)
+    List<Weighed> passing = new ArrayList<>();
+    long lastOrdered = 0;
+    for (Proposal proposal : waiting) {
+      long weight = Math.max(weight(proposal, costs), proposal.cost.ordered ? lastOrdered : 0);
+      boolean passes = proposal.mayOvertake() && weight < below && weight != first;
+      if (passes) {
+        passing.add(new Weighed(proposal, weight));
+      }
+      if (proposal.cost.ordered) {
+        lastOrdered = passes ? weight : Long.MAX_VALUE;
+      }
+    }
+    return passing.stream()
         .sorted(Comparator.comparingLong(Weighed::weight))
         .map(Weighed::proposal)
         .toList();

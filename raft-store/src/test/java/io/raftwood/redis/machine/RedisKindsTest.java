@@ -4,8 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.apply.CommandKinds;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.codec.InvocationCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +49,23 @@ class RedisKindsTest {
     assertThat(
             calls.stream().flatMap(call -> Stream.of(kind(0, call), kind(1, call), kind(2, call))))
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void takesAreOrderedWhateverTheyCarry() {
+    ReceiptOwner owner = new ReceiptOwner("n1", 1);
+    var take = new InternalCommand.Take(owner, 1, true, List.of(Bytes.utf8("blpop")));
+    var both =
+        new InternalCommand.TakeAndSettle(take, 0, new InternalCommand.Settle(owner, 1, List.of()));
+
+    assertThat(kind(InternalCommand.TAKE.with(take, 0))).isEqualTo(Command.ORDERED_KIND);
+    assertThat(kind(InternalCommand.TAKE_AND_SETTLE.with(both, 1))).isEqualTo(Command.ORDERED_KIND);
+  }
+
+  private long kind(Invocation call) {
+    var step = new Transaction.Step(true, RedisCommand.FAMILY, InvocationCodec.encode(call));
+    Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), List.of(step)));
+    return kinds.of(Command.of(Transaction.FAMILY, payload));
   }
 
   private long kind(int database, String call) {
