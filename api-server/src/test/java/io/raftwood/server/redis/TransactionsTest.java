@@ -87,6 +87,16 @@ class TransactionsTest {
     assertThat(last(client, "WATCH k", "MULTI", "INCR k", "EXEC")).isEqualTo("*1\r\n:1\r\n");
   }
 
+  @Test
+  void lackOfMemoryForAWatchLeavesNoTransactionUnguarded() throws IOException {
+    String key = "k".repeat(40_000);
+    server.http.shared().replies().acquire(1L << 40);
+    assertThat(client.ask("WATCH", key + 1, key + 2)).startsWith("-TRYAGAIN");
+    assertThat(last(client, "MULTI", "INCR k", "EXEC")).isEqualTo(ABORTED);
+
+    assertThat(client.ask("WATCH", "k".repeat(20_000))).isEqualTo(OK);
+  }
+
   /** The client has acted on a value that is gone. */
   @Test
   void aKeyThatWasSeenAndIsGoneAgainHasChanged() throws IOException {

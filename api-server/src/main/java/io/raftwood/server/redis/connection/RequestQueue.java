@@ -224,6 +224,9 @@ public final class RequestQueue {
     } else if (session.transaction().isOpen() && !call.isAtOnce()) {
       enqueue(call);
     } else if (call.refusal().isPresent()) {
+      if (call.request().droppedName().toUtf8().equalsIgnoreCase("watch")) {
+        session.transaction().beginWatch();
+      }
       sender.send(call, call.refusal().get());
     } else if (SubscribeCommands.changesSubscriptions(call)) {
       subscriptions.run(call);
@@ -274,8 +277,11 @@ public final class RequestQueue {
     if (!command.takes(call.request().arguments())) {
       session.transaction().refuse();
     }
-    // Some commands, such as ECHO, repeat their arguments in the reply.
-    OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
+    // Some commands, such as ECHO, repeat their arguments in the reply. WATCH does not, and
+    // refused here it would leave EXEC unguarded.
+    if (!call.name().equals("watch")) {
+      OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
+    }
     CompletableFuture<Reply> reply = command.run(session, call.request().arguments());
     result.await(reply, () -> replyOwn(call, reply));
   }

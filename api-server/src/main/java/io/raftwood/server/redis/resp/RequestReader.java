@@ -28,6 +28,8 @@ public final class RequestReader {
   /** Requests up to this size are not counted against the budget. */
   private static final int FREE_BYTES = 16 << 10;
 
+  private static final int NAME_BYTES_MAX = 32;
+
   private static final byte[] NO_ARGUMENT = {};
 
   /** The part of a request that is expected next. */
@@ -168,7 +170,8 @@ public final class RequestReader {
       // Release at once, or concurrent requests could all be refused for each other's memory.
       memory.release(granted);
       granted = 0;
-      arguments = new ArrayList<>();
+      arguments =
+          arguments.stream().limit(1).filter(name -> name.length() <= NAME_BYTES_MAX).toList();
     } else {
       granted = bytes + padding;
     }
@@ -228,8 +231,8 @@ public final class RequestReader {
       return false;
     }
     List<Bytes> typed = InlineArguments.split(argument, filled);
+    arguments = typed;
     typed.forEach(each -> admit(each.length() + ARGUMENT_OVERHEAD));
-    arguments = refusal.isEmpty() ? typed : List.of();
     argument = NO_ARGUMENT;
     part = Part.BEGINNING;
     return !typed.isEmpty();
@@ -244,7 +247,10 @@ public final class RequestReader {
   }
 
   private Request finish() {
-    Request complete = new Request(arguments, refusal, bytes, granted);
+    Request complete =
+        refusal.isPresent() && !arguments.isEmpty()
+            ? new Request(List.of(), refusal, bytes, granted, arguments.get(0))
+            : new Request(arguments, refusal, bytes, granted);
     part = Part.BEGINNING;
     arguments = new ArrayList<>();
     bytes = 0;
