@@ -70,13 +70,18 @@ public final class ReplyScope {
                   grant.release();
                   return null;
                 });
-    around(executor)
-        .execute(
-            () -> {
-              taken.complete(null);
-              keep(grant);
-              task.run();
-            });
+    try {
+      around(executor)
+          .execute(
+              () -> {
+                taken.complete(null);
+                keep(grant);
+                task.run();
+              });
+    } catch (RuntimeException refused) {
+      taken.completeExceptionally(refused);
+      throw refused;
+    }
   }
 
   /** Releases the memory of this thread's previous query. */

@@ -61,9 +61,9 @@ public interface RaftGroup {
 
   /**
    * Evaluates a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease
-   * holds, the future is complete on return (evaluated on the calling thread); else the query runs
-   * on {@code executor} once a read index is reached. That must have threads of its own: read
-   * indexes arrive on network threads.
+   * holds, it runs on the calling thread; else on {@code executor} once a read index is reached.
+   * That must have threads of its own: read indexes arrive on network threads. A query that has to
+   * wait for memory or a slow disk completes on {@code executor} too, and later ones may pass it.
    *
    * <p>Only the leader serves {@code LEASE}: others fail with {@link NotLeaderException}. Any voter
    * serves {@code LINEARIZABLE}. Fails with {@link GroupUnavailableException} when no quorum

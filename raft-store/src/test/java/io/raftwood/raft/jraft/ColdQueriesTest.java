@@ -15,6 +15,7 @@ import io.raftwood.storage.DiskReads;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,17 @@ class ColdQueriesTest {
   }
 
   @Test
+  void aResultThatItsExecutorRefusesKeepsNoMemory() {
+    Executor full =
+        task -> {
+          throw new OverloadedException("full");
+        };
+    var refused = run(LONG, () -> MemoryMeter.useValue(8 << 20), full);
+    assertThatThrownBy(refused::join).hasCauseInstanceOf(OverloadedException.class);
+    assertThat(memory.isBusy()).isFalse();
+  }
+
+  @Test
   void aQueryWithoutAThreadIsOverloadedAtItsDeadline() {
     occupyThread();
     var late = run(Duration.ZERO, () -> {});
@@ -94,6 +106,10 @@ class ColdQueriesTest {
 
   /** A query that misses the caches, does {@code work} on the disk, and names its thread. */
   private CompletableFuture<QueryResult> run(Duration timeout, Runnable work) {
+    return run(timeout, work, caller::add);
+  }
+
+  private CompletableFuture<QueryResult> run(Duration timeout, Runnable work, Executor executor) {
     return queries.run(
         () -> {
           if (DiskReads.isCacheOnly()) {
@@ -105,7 +121,7 @@ class ColdQueriesTest {
               new QueryResult(thread, 1, ReadConsistency.LOCAL));
         },
         Deadline.after(timeout),
-        caller::add);
+        executor);
   }
 
   private String threadOf(CompletableFuture<QueryResult> reply) throws InterruptedException {
