@@ -108,8 +108,10 @@ public final class ReadAhead {
 
   private CompletableFuture<Stream<Probe>> start(Probe probe) {
     try {
+      // Limited work has its cursors closed, wherever it is cut short.
       return CompletableFuture.supplyAsync(
-              () -> run(probe), task -> disk.execute(DiskReads.Lane.AHEAD, task))
+              () -> DiskReads.limited(Integer.MAX_VALUE, () -> run(probe)),
+              task -> disk.execute(DiskReads.Lane.AHEAD, task))
           .exceptionally(failure -> Stream.empty());
     } catch (RejectedExecutionException e) {
       return CompletableFuture.completedFuture(Stream.empty());

@@ -101,6 +101,23 @@ class CacheMissTest {
   }
 
   @Test
+  void aProbeThatIsCutShortLeavesNoCursorOpen() {
+    List<StorageCursor> opened = new ArrayList<>();
+    StorageBatch batch = tablet.newBatch();
+    batch
+        .readAhead()
+        .orElseThrow()
+        .expect(
+            view -> {
+              view.get(key(0));
+              opened.add(view.scan(KeyRange.ALL));
+              throw new IllegalStateException("cut short");
+            });
+    assertThat(batch.get(key(0))).contains(key(0));
+    assertThat(few(opened.get(0))).isEmpty();
+  }
+
+  @Test
   void aCommitNeitherWaitsForAReadOfTheDiskNorRestartsIt() {
     AtomicInteger lookups = new AtomicInteger();
     disk.listen(
