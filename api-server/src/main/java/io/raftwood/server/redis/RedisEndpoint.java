@@ -303,7 +303,11 @@ public final class RedisEndpoint {
         protocol.announcers().apply(session, connection instanceof SslConnection);
     RedisConnection opened =
         new RedisConnection(
-            new ClientSocket(connection, raw, context.metrics().statistics()),
+            new ClientSocket(
+                connection,
+                raw,
+                context.metrics().statistics(),
+                settings.redis().encrypted().map(HttpsSettings::identity)),
             protocol.context(),
             announcer,
             session,

@@ -3,13 +3,19 @@ package io.raftwood.server.redis.connection;
 import io.raftwood.server.client.port.ConnectionGate.RawSocket;
 import io.raftwood.server.redis.command.Statistics;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 import org.xnio.XnioIoThread;
 import org.xnio.conduits.ConduitStreamSinkChannel;
+import org.xnio.ssl.SslConnection;
 
 /**
  * A client's socket, plain or encrypted, whose two directions end separately: what a client has
@@ -24,6 +30,7 @@ public final class ClientSocket {
   private final StreamConnection connection;
   private final RawSocket raw;
   private final Statistics statistics;
+  private final Optional<TlsIdentity> identity;
   private boolean inputEnded;
   private boolean abandoned;
   private boolean paused;
@@ -33,7 +40,12 @@ public final class ClientSocket {
 
   private volatile boolean closed;
 
-  public ClientSocket(StreamConnection connection, RawSocket raw, Statistics statistics) {
+  public ClientSocket(
+      StreamConnection connection,
+      RawSocket raw,
+      Statistics statistics,
+      Optional<TlsIdentity> identity) {
+    this.identity = identity;
     this.connection = connection;
     this.raw = raw;
     this.statistics = statistics;
@@ -104,6 +116,23 @@ public final class ClientSocket {
     abandoned = true;
     hungUp = !connection.isOpen();
     inputEnded |= hungUp;
+  }
+
+  /**
+   * TLS follows a client's certificate only while its socket is open; this does until the close.
+   */
+  void onDistrust(Runnable close) {
+    if (identity.isEmpty() || !(connection instanceof SslConnection tls)) {
+      return;
+    }
+    try {
+      Certificate[] chain = tls.getSslSession().getPeerCertificates();
+      identity.get().connections().follow(chain, true, () -> !closed, why -> close.run());
+    } catch (SSLPeerUnverifiedException e) {
+      // A client without a certificate.
+    } catch (CertificateException e) {
+      close.run();
+    }
   }
 
   void shutdownWrites() {

@@ -131,6 +131,8 @@ public final class RedisConnection implements ClientConnection {
       unlist.run();
       socket.close();
       release();
+    } else {
+      socket.onDistrust(this::close);
     }
   }
 
