@@ -6,11 +6,6 @@ import io.raftwood.backup.RestoreCommand;
 import io.raftwood.backup.RestoreMachine;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CacheCommand;
-import io.raftwood.cache.CacheCommandCodec;
-import io.raftwood.cache.CacheId;
-import io.raftwood.cache.machine.CacheActivity;
-import io.raftwood.cache.machine.CacheMachine;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TestOptions;
@@ -94,7 +89,6 @@ class ColdApplyTest {
     Step fields = call(0, "hset h", "f# @");
     Step members = call(0, "sadd s", "#@");
     Step puts = entry(n -> kv(new KvCommand.Put(RecordId.key(n), VALUE, 0, 0)));
-    Step cached = entry(n -> cache(new CacheCommand.Put(CacheId.key(n), VALUE, 1)));
     Step loaded =
         (group, numbers) ->
             group.apply(
@@ -135,8 +129,6 @@ class ColdApplyTest {
             "a purge",
             (group, numbers) -> numbers.forEach(n -> group.callIn(3, words("setex k# 1 @", n))),
             later(kv(new KvCommand.PurgeExpired(1000)))),
-        kind("the cache", cached, cached),
-        kind("the cache's purge", cached, later(cache(new CacheCommand.Purge(1000)))),
         kind("a tree's load", loaded, loaded),
         kind(
             "a tree's entries",
@@ -189,10 +181,7 @@ class ColdApplyTest {
     ExpiryCounts expired = new ExpiryCounts();
     List<Machine> machines =
         new ArrayList<>(
-            List.of(
-                new TreeMachine(),
-                new CacheMachine(new CacheActivity()),
-                new RestoreMachine(List.of(new RecordArchive()))));
+            List.of(new TreeMachine(), new RestoreMachine(List.of(new RecordArchive()))));
     InMemoryRedis model = new InMemoryRedis(FeatureLevel.NEWEST, machines.toArray(Machine[]::new));
     machines.addAll(List.of(new KvMachine(expired), new RedisMachine()));
     kind.fill().accept(model, numbers(NAMED * APART, 1));
@@ -305,10 +294,6 @@ class ColdApplyTest {
 
   private static Command kv(KvCommand command) {
     return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
-  }
-
-  private static Command cache(CacheCommand command) {
-    return Command.of(CacheCommand.FAMILY, CacheCommandCodec.encode(command));
   }
 
   private static Command tree(TreeCommand command) {

@@ -9,10 +9,8 @@ import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
-import java.util.stream.Stream;
 
 /**
  * The state machine of the cache. All state is in the tablet; beside it the machine only takes note
@@ -42,30 +40,6 @@ public final class CacheMachine implements Machine {
     CacheResult result = CacheCommandCodec.decode(command).dispatch(new CacheWriter(state));
     state.save();
     return CacheResultCodec.encode(result);
-  }
-
-  @Override
-  public DryRun dryRun(Bytes command) {
-    CacheCommand decoded = CacheCommandCodec.decode(command);
-    if (decoded instanceof CacheCommand.Purge purge) {
-      return DryRun.eachKey(
-          CacheRowKeys.expiries(),
-          purge.limit(),
-          (scratch, key) -> {
-            if (CacheRowKeys.expiryMillis(key) <= scratch.clockMillis()) {
-              new CacheState(scratch).remove(CacheRowKeys.expiringName(key));
-            }
-          });
-    }
-    if (decoded instanceof CacheCommand.Evict evict) {
-      return unused ->
-          Stream.of(evict.removed(), evict.kept())
-              .map(
-                  places ->
-                      DryRun.each(
-                          places, (scratch, place) -> new CacheState(scratch).evict(place)));
-    }
-    return DryRun.of(scratch -> decoded.dispatch(new CacheWriter(new CacheState(scratch))));
   }
 
   @Override
