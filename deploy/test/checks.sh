@@ -68,6 +68,7 @@ check_site() {
 # What the rules and the dashboard name is in a live scrape, and promtool finds nothing to say.
 check_metrics() {
   call n1 /dt/create -X POST -d tree_id=metrics >/dev/null || fail "dt/create"
+  call n1 /redis --data-binary "GET greeting" >/dev/null || fail "redis"
   call n1 /metrics >"$work/metrics"
   "$repo/deploy/monitoring/check" "$work/metrics" || fail "see above"
 }
