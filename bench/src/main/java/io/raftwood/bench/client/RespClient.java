@@ -58,7 +58,6 @@ public final class RespClient implements AutoCloseable {
   /** Sends {@code text} as it is. */
   public RespClient send(String text) throws IOException {
     socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-    socket.getOutputStream().flush();
     return this;
   }
 
