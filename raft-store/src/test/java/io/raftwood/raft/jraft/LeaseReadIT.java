@@ -45,6 +45,11 @@ class LeaseReadIT {
   void aLeaseReadIsNotOlderThanWhatAFollowerHasShown() {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
       int leader = cluster.awaitLeader();
+      // So long, and known to be so cheap, that it does not wait for the answer to the one before.
+      String fresh = "new".repeat(ProposalQueue.BYTES_PER_ENTRY / 8);
+      for (int i = 0; i < 8; i++) {
+        put(cluster, leader, "k", fresh);
+      }
       put(cluster, leader, "k", "old");
       int follower = (leader + 1) % 3;
       // It has a value to show from here on; the put may have needed the other one only.
@@ -63,8 +68,6 @@ class LeaseReadIT {
       try {
         write(cluster, leader, "other", "x");
         held.join();
-        // So long that it does not wait for the answer to the one before.
-        String fresh = "new".repeat(ProposalQueue.BYTES_PER_ENTRY / 8);
         CompletableFuture<Committed> written = write(cluster, leader, "k", fresh);
         Await.until(
             InProcessCluster.PATIENCE,
