@@ -33,7 +33,7 @@ final class Housekeepers {
   private final Map<Housekeeper, Long> undoneNanos = new ConcurrentHashMap<>();
   private volatile boolean proposing;
 
-  /** The last round that needed the disk, and so ran on another thread. */
+  /** The last round that had to wait, and so ran on another thread. */
   private CompletableFuture<Void> cold = CompletableFuture.completedFuture(null);
 
   /** Earlier ones of {@code keepers} go first. */
@@ -57,10 +57,16 @@ final class Housekeepers {
     if (cold.isCompletedExceptionally()) {
       throwColdFailure();
     }
+    Runnable waiting = () -> round(view, clockMillis, log, DiskReads.INLINE);
+    if (disk.threads() > 0 && view.delaysScans()) {
+      // This thread also sends the node's reports, without which others take it for dead.
+      inBackground(waiting);
+      return;
+    }
     try {
       round(view, clockMillis, log, disk);
     } catch (CacheMissException e) {
-      inBackground(() -> round(view, clockMillis, log, DiskReads.INLINE));
+      inBackground(waiting);
     }
   }
 

@@ -211,6 +211,10 @@ final class CommittedRows {
     }
   }
 
+  boolean isPassing() {
+    return passing;
+  }
+
   private long readLock() throws RocksDBException {
     if (passing) {
       avoidWriteStall();

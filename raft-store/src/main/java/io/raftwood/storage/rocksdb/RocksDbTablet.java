@@ -101,6 +101,11 @@ final class RocksDbTablet implements Tablet {
     return cursor(range, true);
   }
 
+  @Override
+  public boolean delaysScans() {
+    return rows.isPassing();
+  }
+
   private StorageCursor cursor(KeyRange range, boolean backward) {
     return open(
         () -> {

@@ -9,6 +9,8 @@ import io.raftwood.raft.Committed;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.DiskReads;
+import io.raftwood.storage.StorageView;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,10 +71,25 @@ class HousekeepersTest {
           }
           return Optional.of(FIRST);
         };
+    assertRunsInPool(cold, new SortedMapView());
+  }
+
+  @Test
+  void theCallerDoesNotWaitForALargeCommit() {
+    StorageView committing =
+        (StorageView)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StorageView.class},
+                (view, method, arguments) -> method.getName().equals("delaysScans"));
+    assertRunsInPool(asksFor(FIRST), committing);
+  }
+
+  private void assertRunsInPool(Housekeeper first, StorageView view) {
     CompletableFuture<Boolean> pooled = new CompletableFuture<>();
-    keepers(cold, asksFor(SECOND))
+    keepers(first, asksFor(SECOND))
         .propose(
-            new SortedMapView(),
+            view,
             0,
             command -> {
               pooled.complete(command.equals(FIRST) && DiskReads.isPoolThread());
