@@ -38,6 +38,9 @@ final class TableSample {
   /** Of a range's bounds. Longer keys also weigh in the index, whose two levels repeat them. */
   private static final int KEY_BYTES_MAX = 256;
 
+  /** Writes that cannot have replaced this share of the tables are not worth a new sample. */
+  private static final double REPLACED_SHARE_MIN = 0.125;
+
   private static final byte[] NONE = new byte[0];
 
   private final RocksDB db;
@@ -45,6 +48,8 @@ final class TableSample {
   private int next;
   private long readBytes;
   private long sampledBytes;
+  private long sampledSequence;
+  private long largestRow;
 
   /** The ranges that were not read since the tables last changed. */
   private int stale;
@@ -63,7 +68,9 @@ final class TableSample {
     if (tableBytes < TABLE_BYTES_MIN || isPinned()) {
       return 0;
     }
-    if (tableBytes != sampledBytes) {
+    if (tableBytes != sampledBytes && isOutdated(tableBytes)) {
+      sampledSequence = db.getLatestSequenceNumber();
+      largestRow = 0;
       sampledBytes = tableBytes;
       stale = RANGES;
     }
@@ -74,6 +81,16 @@ final class TableSample {
     survived = dead > 0 && (survived || reclaimed >= 0);
     reclaimed = -1;
     return dead;
+  }
+
+  /** The sample goes by bytes, so it has met the large rows if they matter. */
+  private boolean isOutdated(long tableBytes) {
+    double replaced = (double) (db.getLatestSequenceNumber() - sampledSequence) * largestRow;
+    return reclaimed >= 0
+        || stale > 0
+        || largestRow == 0
+        || Math.abs(tableBytes - sampledBytes) > sampledBytes / RANGES
+        || replaced >= REPLACED_SHARE_MIN * tableBytes;
   }
 
   /** Whether a snapshot keeps rows from before the last reclaim, so that another is futile. */
@@ -164,7 +181,9 @@ final class TableSample {
       long bytes = 0;
       for (rows.seek(from); bytes < enough && rows.isValid(); rows.next()) {
         long key = rows.key(NONE);
-        bytes += ROW_OVERHEAD_BYTES + (key > KEY_BYTES_MAX ? 3 * key : key) + rows.value(NONE);
+        long row = ROW_OVERHEAD_BYTES + (key > KEY_BYTES_MAX ? 3 * key : key) + rows.value(NONE);
+        largestRow = Math.max(largestRow, row);
+        bytes += row;
       }
       rows.status();
       readBytes += bytes;
