@@ -5,6 +5,7 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
+import java.util.List;
 
 /**
  * The export and import of one family's data as backup items; an item is a record, an entry or a
@@ -66,6 +67,14 @@ public interface Archive {
    * @throws io.raftwood.bytes.MalformedBytesException when it is not an item
    */
   Landing put(ApplyContext context, RestoreRule rule, Bytes item);
+
+  /** Whether only Redis' clients have written the keys of database 0 among the items. */
+  default boolean isRedisAlone(StorageView view) {
+    return true;
+  }
+
+  /** Notes that {@code items} come from a source that is not known to be Redis' alone. */
+  default void markShared(ApplyContext context, List<Bytes> items) {}
 
   /** The outcome of putting an item. */
   enum Landing {

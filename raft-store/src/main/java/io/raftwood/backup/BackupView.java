@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param slots whose items it shows
  * @param rule what places a name in a slot
  * @param restore the id of a restore that has begun in the group and not ended
+ * @param redisAlone whether only Redis' clients have written keys of database 0
  */
 public record BackupView(
     String id,
@@ -22,4 +23,5 @@ public record BackupView(
     Position position,
     SlotRange slots,
     SlotRule rule,
-    Optional<Bytes> restore) {}
+    Optional<Bytes> restore,
+    boolean redisAlone) {}

@@ -137,7 +137,8 @@ public final class BackupViews implements AutoCloseable {
                   Position.read(moment),
                   slots,
                   source.rule(),
-                  RestoreMachine.mark(moment));
+                  RestoreMachine.mark(moment),
+                  archives.stream().allMatch(archive -> archive.isRedisAlone(moment)));
             },
             executor);
   }

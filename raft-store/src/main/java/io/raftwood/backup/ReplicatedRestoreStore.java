@@ -81,13 +81,20 @@ public final class ReplicatedRestoreStore implements RestoreStore {
 
   @Override
   public CompletableFuture<RestoreResult> put(
-      Bytes id, RestoreRule rule, int family, List<Bytes> items, RequestOptions options) {
+      Bytes id,
+      RestoreRule rule,
+      int family,
+      List<Bytes> items,
+      boolean redisAlone,
+      RequestOptions options) {
     Archive archive = archive(family);
     if (!archive.allows(rule)) {
       throw new MalformedBytesException("items of family " + family + " by " + rule);
     }
     return divide(
-        new Chunk(rule == RestoreRule.RESTORE ? id : NO_ID, rule, family), items, options);
+        new Chunk(rule == RestoreRule.RESTORE ? id : NO_ID, rule, family, redisAlone),
+        items,
+        options);
   }
 
   private CompletableFuture<RestoreResult> divide(
@@ -195,9 +202,9 @@ public final class ReplicatedRestoreStore implements RestoreStore {
   }
 
   /** The fields shared by the commands of one call. */
-  private record Chunk(Bytes id, RestoreRule rule, int family) {
+  private record Chunk(Bytes id, RestoreRule rule, int family, boolean redisAlone) {
     Command of(List<Bytes> items) {
-      return command(new RestoreCommand.Put(id, rule, family, items));
+      return command(new RestoreCommand.Put(id, rule, family, items, redisAlone));
     }
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * A command that restores items into a group. Family {@value #FAMILY}, format 1, specified in
- * {@code docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 put. Safe to repeat.
+ * {@code docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 and 100 put. Safe to
+ * repeat.
  */
 public sealed interface RestoreCommand {
   /** The family of restores in log entries. */
@@ -68,12 +69,20 @@ public sealed interface RestoreCommand {
    * @param rule how conflicts with stored data are resolved
    * @param family whose items they are
    * @param items 1..{@value #ITEMS_MAX}
+   * @param redisAlone whether only Redis' clients have written them
    */
-  record Put(Bytes id, RestoreRule rule, int family, List<Bytes> items) implements RestoreCommand {
+  record Put(Bytes id, RestoreRule rule, int family, List<Bytes> items, boolean redisAlone)
+      implements RestoreCommand {
     private static final int TAG = 3;
+    private static final int REDIS_TAG = 100;
 
     public Put {
       items = List.copyOf(items);
+    }
+
+    /** Items of unknown origin. */
+    public Put(Bytes id, RestoreRule rule, int family, List<Bytes> items) {
+      this(id, rule, family, items, false);
     }
 
     @Override
@@ -87,13 +96,14 @@ public sealed interface RestoreCommand {
         throw new IllegalArgumentException(items.size() + " items");
       }
       int bytes = items.stream().mapToInt(item -> item.length() + 5).sum();
-      ByteWriter writer = start(TAG, bytes).raw(checked(id)).u8(rule.number()).u8(family);
+      ByteWriter writer =
+          start(redisAlone ? REDIS_TAG : TAG, bytes).raw(checked(id)).u8(rule.number()).u8(family);
       writer.varint(items.size());
       items.forEach(writer::sized);
       return writer.toBytes();
     }
 
-    private static Put read(ByteReader reader) {
+    private static Put read(ByteReader reader, boolean redisAlone) {
       Bytes id = reader.raw(ID_BYTES);
       RestoreRule rule = RestoreRule.of(reader.u8());
       int family = reader.u8();
@@ -101,7 +111,7 @@ public sealed interface RestoreCommand {
       if (items.isEmpty() || items.size() > ITEMS_MAX) {
         throw new MalformedBytesException(items.size() + " items");
       }
-      return new Put(id, rule, family, items);
+      return new Put(id, rule, family, items, redisAlone);
     }
   }
 
@@ -123,11 +133,12 @@ public sealed interface RestoreCommand {
     ByteReader reader = new ByteReader(payload);
     int format = reader.u8();
     int tag = reader.u8();
-    if (format != FORMAT || tag < Begin.TAG || tag > Put.TAG) {
+    boolean put = tag == Put.TAG || tag == Put.REDIS_TAG;
+    if (format != FORMAT || !(put || tag == Begin.TAG || tag == End.TAG)) {
       throw new MalformedBytesException("restore command of format " + format + ", tag " + tag);
     }
-    if (tag == Put.TAG) {
-      return Put.read(reader);
+    if (put) {
+      return Put.read(reader, tag == Put.REDIS_TAG);
     }
     Bytes id = reader.raw(ID_BYTES);
     reader.expectEnd();

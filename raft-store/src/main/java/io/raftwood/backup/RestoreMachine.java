@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
@@ -89,7 +90,8 @@ public final class RestoreMachine implements Machine {
 
   private int level(RestoreCommand.Put command) {
     Archive archive = archive(command.family());
-    return command.items().stream().mapToInt(archive::level).max().orElse(FeatureLevel.FIRST);
+    int least = command.redisAlone() ? Feature.SHARED_MARK.level() : FeatureLevel.FIRST;
+    return command.items().stream().mapToInt(archive::level).reduce(least, Math::max);
   }
 
   @Override
@@ -138,6 +140,9 @@ public final class RestoreMachine implements Machine {
       long[] landed = new long[Archive.Landing.values().length];
       for (Bytes item : command.items()) {
         landed[archive.put(context, command.rule(), item).ordinal()]++;
+      }
+      if (!command.redisAlone()) {
+        archive.markShared(context, command.items());
       }
       return new RestoreResult(
           RestoreResult.Status.DONE,

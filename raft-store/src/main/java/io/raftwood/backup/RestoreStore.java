@@ -24,11 +24,17 @@ public interface RestoreStore {
   /**
    * Puts items, each into the group of its slot.
    *
+   * @param redisAlone whether only Redis' clients have written them
    * @throws io.raftwood.bytes.MalformedBytesException when something is no item of the family or
    *     the rule is not for it; then nothing is put
    */
   CompletableFuture<RestoreResult> put(
-      Bytes id, RestoreRule rule, int family, List<Bytes> items, RequestOptions options);
+      Bytes id,
+      RestoreRule rule,
+      int family,
+      List<Bytes> items,
+      boolean redisAlone,
+      RequestOptions options);
 
   /** Ends restore {@code id} in all groups. */
   CompletableFuture<RestoreResult> end(Bytes id, RequestOptions options);

@@ -112,7 +112,8 @@ public enum Feature {
 
   /** Nodes ask when keys have last changed, to order the reads of several groups. */
   KEY_STAMPS(8),
-
+  /** A group knows whether database 0 is Redis' alone. */
+  SHARED_MARK(8),
   /** A forwarded query can ask to be declined if it misses the caches. */
   CACHED_QUERIES(8),
   /** Scripts that were loaded, or have run again, outlast those that ran once. */

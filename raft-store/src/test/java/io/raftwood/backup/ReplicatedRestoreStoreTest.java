@@ -78,7 +78,7 @@ class ReplicatedRestoreStoreTest {
   void theItemsThatAreLeftFollowTheirTagAcrossASplit() {
     Splitting cluster = new Splitting(1);
     List<Bytes> items = items(2500);
-    assertThat(cluster.store.put(ID, RestoreRule.IMPORT, 1, items, options).join())
+    assertThat(cluster.store.put(ID, RestoreRule.IMPORT, 1, items, false, options).join())
         .isEqualTo(new RestoreResult(RestoreResult.Status.DONE, 2500, 0, 0, 0));
     assertThat(cluster.groups.get("parent").items(1 << 20)).hasSize(1000);
     assertThat(cluster.groups.get("child").items(1 << 20)).hasSize(1500);
@@ -88,7 +88,12 @@ class ReplicatedRestoreStoreTest {
   void aRestoreBeginsInBothHalvesOfASplitThatOvertakesIt() {
     Splitting cluster = new Splitting(0);
     cluster.store.begin(ID, 1, 1, options).join();
-    assertThat(cluster.store.put(ID, RestoreRule.RESTORE, 1, items(3), options).join().written())
+    assertThat(
+            cluster
+                .store
+                .put(ID, RestoreRule.RESTORE, 1, items(3), false, options)
+                .join()
+                .written())
         .isEqualTo(3);
   }
 }

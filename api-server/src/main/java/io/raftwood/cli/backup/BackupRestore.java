@@ -73,7 +73,11 @@ final class BackupRestore {
                     .collect(Collectors.joining(","))));
     pace.expect(reader.size());
     for (Manifest.Part part : manifest.parts()) {
-      reader.read(part, (payload, items) -> put(id, part, shift.page(part, payload), items));
+      ApiRequest request =
+          request("put", id)
+              .with("family", part.family())
+              .with("redis-alone", String.valueOf(manifest.redisAlone()));
+      reader.read(part, (payload, items) -> put(request, part, shift.page(part, payload), items));
     }
     session.send(request("end", id));
     report(cluster, shift);
@@ -119,9 +123,8 @@ final class BackupRestore {
         .with("id", id);
   }
 
-  private void put(String id, Manifest.Part part, Bytes payload, int items) {
-    ApiRequest request = request("put", id).with("family", part.family()).withBody(payload);
-    JSONObject counts = JSON.parseObject(session.send(request).text());
+  private void put(ApiRequest request, Manifest.Part part, Bytes payload, int items) {
+    JSONObject counts = JSON.parseObject(session.send(request.withBody(payload)).text());
     written += counts.getLongValue("written");
     kept += counts.getLongValue("kept");
     expired += counts.getLongValue("expired");

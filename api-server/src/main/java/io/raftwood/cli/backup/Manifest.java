@@ -119,6 +119,11 @@ record Manifest(JSONObject json, List<Part> parts) {
     return views().stream().anyMatch(view -> view.getBooleanValue("hashTags"));
   }
 
+  /** Whether database 0 of the saved cluster is known to have been Redis' alone. */
+  boolean redisAlone() {
+    return views().stream().allMatch(view -> view.getBooleanValue("redisAlone"));
+  }
+
   /** The slot of each pinned database, by the database's number. */
   Map<String, Object> pins() {
     Map<String, Object> pins = new TreeMap<>();

@@ -122,7 +122,7 @@ public final class ImportCommand implements Callable<Integer> {
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
-    ImportSink sink = new ImportSink(session, overwrite);
+    ImportSink sink = new ImportSink(session, overwrite, /* redisAlone= */ false);
     try {
       if (redis.isPresent()) {
         fromRedis(redis.get(), session, pace);

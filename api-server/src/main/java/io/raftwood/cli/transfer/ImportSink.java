@@ -28,6 +28,7 @@ final class ImportSink implements ItemSink {
 
   private final CommandSession session;
   private final String rule;
+  private final boolean redisAlone;
   private final List<Bytes> items = new ArrayList<>();
   private final ByteArrayOutputStream entries = new ByteArrayOutputStream();
   private Optional<String> witness = Optional.empty();
@@ -40,7 +41,8 @@ final class ImportSink implements ItemSink {
   private long refused;
 
   /** With {@code overwrite}, existing records are replaced whatever their version. */
-  ImportSink(CommandSession session, boolean overwrite) {
+  ImportSink(CommandSession session, boolean overwrite, boolean redisAlone) {
+    this.redisAlone = redisAlone;
     this.session = session;
     this.rule = overwrite ? "overwrite" : "newer";
   }
@@ -103,6 +105,7 @@ final class ImportSink implements ItemSink {
         ApiRequest.post("/admin/import", Target.CLUSTER, Retry.SEQUENTIAL)
             .with("family", 1)
             .with("rule", rule)
+            .with("redis-alone", String.valueOf(redisAlone))
             .withBody(ArchivePage.encodeItems(items));
     JSONObject counts = JSON.parseObject(session.send(request).text());
     written += counts.getLongValue("written");

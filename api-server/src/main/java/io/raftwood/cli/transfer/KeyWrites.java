@@ -16,7 +16,7 @@ final class KeyWrites extends KeyDestination {
         position,
         overwrite ? "overwrite" : "keep",
         "The import is not complete. Run it again to resume.");
-    this.sink = new ImportSink(session, overwrite);
+    this.sink = new ImportSink(session, overwrite, /* redisAlone= */ true);
     this.overwrite = overwrite;
   }
 

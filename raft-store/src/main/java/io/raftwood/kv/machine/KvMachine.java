@@ -11,6 +11,7 @@ import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
@@ -56,6 +57,7 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public void raised(ApplyContext context, int before) {
+    SharedMark.raised(context, before);
     if (RecordLocation.isByName(context.level()) && !RecordLocation.isByName(before)) {
       RecordMove.begin(context.batch());
     }

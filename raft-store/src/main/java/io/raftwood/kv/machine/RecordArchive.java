@@ -25,6 +25,7 @@ import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Ownership;
@@ -238,6 +239,18 @@ public final class RecordArchive implements Archive {
   public Landing put(ApplyContext context, RestoreRule rule, Bytes bytes) {
     DatabaseItem item = DatabaseItem.decode(bytes);
     return putInto(Databases.in(item.database(), context), rule, item.item());
+  }
+
+  @Override
+  public boolean isRedisAlone(StorageView view) {
+    return SharedMark.isRedisAlone(view);
+  }
+
+  @Override
+  public void markShared(ApplyContext context, List<Bytes> items) {
+    if (items.stream().anyMatch(item -> DatabaseItem.decode(item).database() == 0)) {
+      SharedMark.set(context);
+    }
   }
 
   private static Landing putInto(ApplyContext context, RestoreRule rule, Bytes bytes) {

@@ -21,6 +21,7 @@ import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
@@ -47,8 +48,17 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     StoredRecord record = stored(command.id(), command.expectedVersion());
     long current = liveVersion(record);
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
-    return refusal.orElseGet(
-        () -> new KvResult.Stored(write(record, current, command.ttl(), command.value())));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    markIfKey(command.id());
+    return new KvResult.Stored(write(record, current, command.ttl(), command.value()));
+  }
+
+  private void markIfKey(RecordId written) {
+    if (written.kind() == RecordKind.KEY) {
+      SharedMark.set(context);
+    }
   }
 
   @Override
@@ -139,6 +149,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     if (command.expectedVersion() != 0 && command.expectedVersion() != current) {
       return new KvResult.VersionMismatch(current);
     }
+    markIfKey(command.id());
     record.remove();
     record.report(EventName.DEL);
     return new KvResult.Deleted(current);

@@ -2,7 +2,10 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.level.FeatureLevel;
 
-/** The kernel's kinds of rows: the second byte of keys in the META space. Never reused. */
+/**
+ * The kernel's kinds of rows: the second byte of keys in the META space. Never reused. Those from
+ * 100 are the state machines'.
+ */
 enum KernelRow {
   /** The {@link Position}; the whole key. */
   POSITION(0),

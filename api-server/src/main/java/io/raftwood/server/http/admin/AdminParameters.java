@@ -40,6 +40,15 @@ final class AdminParameters {
                     .toUtf8());
   }
 
+  /** {@code true} or {@code false}, which is the default. */
+  static boolean flag(ApiExchange call, String name) {
+    String text = call.query().first(name).orElse("false");
+    if (!text.equals("true") && !text.equals("false")) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
+    }
+    return text.equals("true");
+  }
+
   /** The id of a backup or a restore: 32 hexadecimal digits. */
   static String id(ApiExchange call, String name) {
     String text = required(call, name);

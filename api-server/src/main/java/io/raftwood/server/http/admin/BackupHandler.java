@@ -133,6 +133,7 @@ public final class BackupHandler {
       view.rule().pins().forEach((database, slot) -> pins.put(database.toString(), slot));
       fields.put("pins", pins);
     }
+    fields.put("redisAlone", view.redisAlone());
     fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
     return fields;
   }

@@ -109,12 +109,8 @@ public final class RestoreHandler {
   }
 
   private SlotRule slotRule(ApiExchange call) {
-    String tags = call.query().first("hash-tags").orElse("false");
-    if (tags.equals("false")) {
+    if (!AdminParameters.flag(call, "hash-tags")) {
       return SlotRule.WHOLE_NAME;
-    }
-    if (!tags.equals("true")) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "hash-tags");
     }
     if (!Feature.SPLITS.isEnabledAt(admin.levels().level())) {
       throw new RequestRefusedException(
@@ -176,8 +172,14 @@ public final class RestoreHandler {
   private void put(ApiExchange call, Bytes id, RestoreRule rule) {
     int family = (int) AdminParameters.number(call, "family", 255);
     Bytes body = call.body();
+    boolean redisAlone =
+        AdminParameters.flag(call, "redis-alone")
+            && Feature.SHARED_MARK.isEnabledAt(admin.levels().level());
     respond(
-        call, () -> restores.put(id, rule, family, ArchivePage.decodeItems(body), options(call)));
+        call,
+        () ->
+            restores.put(
+                id, rule, family, ArchivePage.decodeItems(body), redisAlone, options(call)));
   }
 
   private void end(ApiExchange call) {
