@@ -51,6 +51,11 @@ public record Change(
     return ChangeLayout.kept(kind, valueBytes) < valueBytes;
   }
 
+  /** Whether a flush has removed all keys of a database, too many to report each. */
+  public boolean isFlushMarker() {
+    return whole() && (kind == ChangeKind.KEY || kind == ChangeKind.OBJECT);
+  }
+
   /** Whether all of {@link #table} has changed. */
   public boolean whole() {
     return name.isEmpty();

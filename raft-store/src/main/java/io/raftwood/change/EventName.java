@@ -17,7 +17,7 @@ public enum EventName {
   COPY_TO('g'),
   RESTORE('g'),
   EXPIRED('x'),
-  /** {@code FLUSHDB} has removed the key. Redis has no such event. */
+  /** {@code FLUSHDB} has removed the key, or all keys if it is empty. Redis has no such event. */
   FLUSHED('-'),
   SET('$'),
   SETRANGE('$'),

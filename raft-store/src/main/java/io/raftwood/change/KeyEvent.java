@@ -26,6 +26,11 @@ public record KeyEvent(
         change.next());
   }
 
+  /** See {@link Change#isFlushMarker}. */
+  public boolean isFlushMarker() {
+    return key.isEmpty();
+  }
+
   /** What stands for {@code database} in a change or a filter. */
   public static Bytes table(int database) {
     return Bytes.of(database);

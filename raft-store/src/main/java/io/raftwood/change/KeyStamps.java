@@ -24,8 +24,9 @@ public final class KeyStamps {
     floor = revision;
   }
 
+  /** The empty key, which is that of a flush marker, stands for all. */
   void stamp(Bytes key, long revision) {
-    if (!asked) {
+    if (!asked || key.isEmpty()) {
       stampAll(revision);
       return;
     }

@@ -114,6 +114,9 @@ public enum Feature {
   KEY_STAMPS(8),
   /** A group knows whether database 0 is Redis' alone. */
   SHARED_MARK(8),
+  /** A flush is one command in each group; database 0 has one by default while it is unmarked. */
+  ATOMIC_FLUSH(8),
+
   /** A forwarded query can ask to be declined if it misses the caches. */
   CACHED_QUERIES(8),
   /** Scripts that were loaded, or have run again, outlast those that ran once. */

@@ -75,6 +75,11 @@ public final class RedisErrors {
 
   private RedisErrors() {}
 
+  /** The error for a flush that has stopped halfway. */
+  public static Error partialFlush(String why) {
+    return Error.of("only some keys were deleted, repeat the command: " + why);
+  }
+
   /** The error for a flush that is not allowed, and begins with {@code database}. */
   public static Error flushRefusal(int database) {
     return Error.of(

@@ -1,11 +1,17 @@
 package io.raftwood.storage;
 
 import io.raftwood.bytes.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Rows that were changed, each as the last change left it. */
 public interface ChangedRows {
+  /** The ranges that were deleted before those changes. */
+  default List<KeyRange> deletedRanges() {
+    return List.of();
+  }
+
   /** Number of changed keys. */
   int changes();
 

@@ -1,7 +1,9 @@
 package io.raftwood.storage;
 
 import io.raftwood.bytes.Bytes;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A range of keys.
@@ -29,6 +31,22 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
 
   public boolean contains(Bytes key) {
     return key.compareTo(from) >= 0 && (to.isEmpty() || key.compareTo(to.get()) < 0);
+  }
+
+  /** What is left outside of {@code holes}, each of which has an end; ascending. */
+  List<KeyRange> without(List<KeyRange> holes) {
+    List<KeyRange> parts = List.of(this);
+    for (KeyRange hole : holes) {
+      parts = parts.stream().flatMap(part -> part.around(hole)).toList();
+    }
+    return parts;
+  }
+
+  private Stream<KeyRange> around(KeyRange hole) {
+    return Stream.of(
+            of(from, RangeSet.min(hole.from, to.orElse(hole.from))),
+            new KeyRange(RangeSet.max(from, hole.to.orElseThrow()), to))
+        .filter(part -> !part.isEmpty());
   }
 
   /** Whether both bounds of {@code other} lie within those of this range. */

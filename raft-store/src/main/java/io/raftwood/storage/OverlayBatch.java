@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** The undo log of the changes in place to such rows. */
   private final List<Patch> patches = new ArrayList<>();
 
+  /** The base's rows in these ranges are deleted. All of {@link #changes} apply after that. */
+  private final List<KeyRange> cleared = new ArrayList<>();
+
   private final OverlayUsage usage = new OverlayUsage();
   private long savepoint = 1;
   private int changesAtSavepoint;
@@ -66,9 +70,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   private KeyRange unused = KeyRange.of(Bytes.EMPTY, Bytes.EMPTY);
 
   /** A row as the batch shows it; without a value it is absent. */
-  private static final class Row {
-    private final Bytes key;
-    private Optional<Bytes> value;
+  static final class Row {
+    final Bytes key;
+    Optional<Bytes> value;
 
     /** The number of the savepoint behind which it was last changed; 0 if it was only read. */
     private long savepoint;
@@ -130,6 +134,26 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   @Override
+  public void deleteRange(KeyRange range) {
+    if (range.to().isEmpty() || range.isEmpty()) {
+      throw new IllegalArgumentException("an empty or endless range: " + range);
+    }
+    rows.values().removeIf(row -> row.savepoint == 0 && range.contains(row.key));
+    sorted().subMap(range.from(), range.to().get()).keySet().forEach(this::delete);
+    cleared.add(range);
+  }
+
+  @Override
+  public List<KeyRange> deletedRanges() {
+    return Collections.unmodifiableList(cleared);
+  }
+
+  private boolean isAbsentBelow(Bytes key) {
+    return unused.contains(key)
+        || !cleared.isEmpty() && cleared.stream().anyMatch(range -> range.contains(key));
+  }
+
+  @Override
   public Bytes overwrite(Bytes key, Bytes value, int offset, Bytes part) {
     Row row = rows.get(key);
     boolean saved = row != null && row.savepoint != savepoint;
@@ -185,7 +209,8 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     overwritten.clear();
     patches.clear();
     usage.undoBytes = 0;
-    return this::rollBack;
+    int ranges = cleared.size();
+    return () -> rollBack(ranges);
   }
 
   @Override
@@ -200,14 +225,18 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     return unused;
   }
 
-  /** Before a commit: a row that the base never had needs no tombstone. */
+  /** Before a commit: a row that the base lacks, or loses with its range, needs no tombstone. */
   public void dropNeedlessDeletions() {
-    if (!unused.isEmpty()) {
-      changes.removeIf(row -> row.value.isEmpty() && unused.contains(row.key));
+    if (!unused.isEmpty() || !cleared.isEmpty()) {
+      changes.removeIf(row -> row.value.isEmpty() && isAbsentBelow(row.key));
     }
   }
 
-  private void rollBack() {
+  private void rollBack(int ranges) {
+    if (cleared.size() > ranges) {
+      cleared.subList(ranges, cleared.size()).clear();
+      gaps = gaps == null ? null : new Gaps();
+    }
     for (Overwritten old : overwritten) {
       usage.changedBytes +=
           heapBytes(old.row().key, old.value()) - heapBytes(old.row().key, old.row().value);
@@ -242,6 +271,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     if (!unused.isEmpty()) {
       target.assumeUnused(unused);
     }
+    cleared.forEach(target::deleteRange);
     rows.clear();
     sorted = Optional.empty();
     for (int i = 0; i < changes.size(); i++) {
@@ -260,7 +290,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   @Override
   public Optional<Bytes> get(Bytes key) {
     Row row = rows.get(key);
-    if (row != null || unused.contains(key)) {
+    if (row != null || isAbsentBelow(key)) {
       usage.cacheHits++;
       return row != null ? row.value : Optional.empty();
     }
@@ -315,11 +345,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   private StorageCursor merged(KeyRange range, boolean backward) {
-    if (unused.encloses(range)) {
-      return new MergedCursor(new NoRows(), range, backward);
-    }
+    List<KeyRange> parts = unused.encloses(range) ? List.of() : range.without(cleared);
     return new MergedCursor(
-        backward ? base.scanBackward(range) : base.scan(range), range, backward);
+        ChainedCursor.of(base, parts, backward), this::sorted, usage, range, backward);
   }
 
   /** The batch for one {@link GapCursor}. */
@@ -351,136 +379,6 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     @Override
     public void found(KeyRange gap, long tombstones) {
       gaps.found(gap, gaps.stamp(), tombstones);
-    }
-
-    @Override
-    public void close() {
-      // It holds nothing.
-    }
-  }
-
-  /**
-   * Merges the base's entries with the overlay's; on equal keys the overlay wins. The overlay is
-   * looked up at each step and never read ahead: whether an earlier change of the batch is already
-   * in the base or still in the overlay must make no difference to what a cursor shows.
-   */
-  private final class MergedCursor implements StorageCursor {
-    private final StorageCursor base;
-    private final KeyRange range;
-    private final boolean backward;
-    private boolean started;
-    private boolean baseValid;
-    private boolean baseConsumed = true;
-    private Bytes key = Bytes.EMPTY;
-    private Bytes value = Bytes.EMPTY;
-
-    MergedCursor(StorageCursor base, KeyRange range, boolean backward) {
-      this.base = base;
-      this.range = range;
-      this.backward = backward;
-    }
-
-    @Override
-    public boolean next() {
-      Optional<Row> change = started ? changeBehind(key) : first();
-      started = true;
-      while (hasBaseHead() || change.isPresent()) {
-        if (take(change)) {
-          return true;
-        }
-        change = changeBehind(key);
-      }
-      return false;
-    }
-
-    /** The base moves on only when its next row is needed, which may be large or far away. */
-    private boolean hasBaseHead() {
-      if (baseConsumed) {
-        baseConsumed = false;
-        baseValid = base.next();
-      }
-      return baseValid;
-    }
-
-    /** Consumes the nearer head; {@code false} if that was a deletion. */
-    private boolean take(Optional<Row> change) {
-      int order = compareHeads(change);
-      if (order < 0) {
-        key = base.key();
-        value = base.value();
-        baseConsumed = true;
-        return true;
-      }
-      Row head = change.orElseThrow();
-      baseConsumed = order == 0;
-      key = head.key;
-      value = head.value.orElse(Bytes.EMPTY);
-      usage.removedPassed += head.value.isPresent() ? 0 : 1;
-      return head.value.isPresent();
-    }
-
-    private int compareHeads(Optional<Row> change) {
-      if (change.isEmpty()) {
-        return -1;
-      }
-      if (!baseValid) {
-        return 1;
-      }
-      int order = base.key().compareTo(change.get().key);
-      return backward ? -order : order;
-    }
-
-    private Optional<Row> first() {
-      if (range.isEmpty()) {
-        return Optional.empty();
-      }
-      if (!backward) {
-        return inRange(sorted().ceilingEntry(range.from()));
-      }
-      return inRange(
-          range.to().isPresent() ? sorted().lowerEntry(range.to().get()) : sorted().lastEntry());
-    }
-
-    private Optional<Row> changeBehind(Bytes last) {
-      return inRange(backward ? sorted().lowerEntry(last) : sorted().higherEntry(last));
-    }
-
-    private Optional<Row> inRange(Map.Entry<Bytes, Row> entry) {
-      return Optional.ofNullable(entry)
-          .map(Map.Entry::getValue)
-          .filter(found -> range.contains(found.key));
-    }
-
-    @Override
-    public Bytes key() {
-      return key;
-    }
-
-    @Override
-    public Bytes value() {
-      return value;
-    }
-
-    @Override
-    public void close() {
-      base.close();
-    }
-  }
-
-  private static final class NoRows implements StorageCursor {
-    @Override
-    public boolean next() {
-      return false;
-    }
-
-    @Override
-    public Bytes key() {
-      return Bytes.EMPTY;
-    }
-
-    @Override
-    public Bytes value() {
-      return Bytes.EMPTY;
     }
 
     @Override

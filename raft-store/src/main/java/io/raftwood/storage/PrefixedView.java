@@ -119,6 +119,11 @@ sealed class PrefixedView implements StorageView {
     }
 
     @Override
+    public void deleteRange(KeyRange range) {
+      batch.deleteRange(whole(range));
+    }
+
+    @Override
     public void assumeUnused(KeyRange range) {
       batch.assumeUnused(whole(range));
     }

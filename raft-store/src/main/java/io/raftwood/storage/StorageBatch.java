@@ -32,6 +32,13 @@ public interface StorageBatch extends StorageView {
   /** Removes {@code key}; nothing happens if it is absent. */
   void delete(Bytes key);
 
+  /**
+   * Removes all rows of {@code range}, which has an end and is not empty, without reading them. No
+   * cursor may be open. Its commit costs the tablet its cached rows and a file, so it is for many
+   * rows.
+   */
+  void deleteRange(KeyRange range);
+
   /** Number of changed keys. */
   int changes();
 

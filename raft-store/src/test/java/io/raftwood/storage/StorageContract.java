@@ -262,10 +262,69 @@ public abstract class StorageContract {
     }
   }
 
+  /** The rows are elements of objects, which have windows and cached ranges. */
+  @Test
+  void deletedRangesAreGoneForEveryKindOfReadUnlessRolledBack() {
+    Random random = new Random(Seeds.chosen());
+    NavigableMap<Bytes, Bytes> model = new TreeMap<>();
+    for (int round = 0; round < 60; round++) {
+      StorageBatch batch = tablet.newBatch();
+      for (int command = 0; command < 3; command++) {
+        NavigableMap<Bytes, Bytes> before = new TreeMap<>(model);
+        Runnable rollBack = batch.savepoint();
+        changeElements(random, batch, model, key(round));
+        assertElements(batch, model);
+        if (random.nextInt(3) == 0) {
+          rollBack.run();
+          model = before;
+        }
+      }
+      tablet.commit(batch);
+      assertElements(tablet, model);
+      assertElements(tablet, model);
+    }
+  }
+
+  private static void changeElements(
+      Random random, StorageBatch batch, NavigableMap<Bytes, Bytes> model, Bytes value) {
+    for (int change = 0; change < 12; change++) {
+      int at = random.nextInt(48);
+      if (random.nextInt(30) == 0) {
+        Bytes end = element(at + 1 + random.nextInt(30));
+        batch.deleteRange(KeyRange.of(element(at), end));
+        model.subMap(element(at), end).clear();
+      } else {
+        batch.put(element(at), value);
+        model.put(element(at), value);
+      }
+    }
+  }
+
+  private static Bytes element(int at) {
+    return Bytes.of(Keyspace.ELEMENT.tag(), 0, 0, 0, 0, 0, 0, 0, at / 16, at % 16);
+  }
+
+  private static void assertElements(StorageView view, NavigableMap<Bytes, Bytes> model) {
+    for (int at = 0; at < 48; at++) {
+      assertThat(view.get(element(at)).orElse(null)).isEqualTo(model.get(element(at)));
+    }
+    for (int at = 0; at < 48; at += 16) {
+      KeyRange object = KeyRange.prefix(element(at).slice(0, 9));
+      List<String> expected = Models.entries(model, object);
+      assertThat(drain(view.first(object, false, 20))).isEqualTo(expected);
+      assertThat(drain(view.scan(object))).isEqualTo(expected);
+      assertThat(drain(view.scanBackward(object))).isEqualTo(reversed(expected));
+    }
+  }
+
   private static void changeBoth(
       Random random, StorageBatch batch, NavigableMap<Bytes, Bytes> model) {
     Bytes key = Bytes.of(random.nextInt(256), random.nextInt(2));
-    if (random.nextInt(3) == 0) {
+    if (random.nextInt(150) == 0) {
+      Bytes end = Bytes.of(Math.min(255, key.at(0) + random.nextInt(30)), 2);
+      batch.deleteRange(KeyRange.of(key, end));
+      model.subMap(key, end).clear();
+    } else if (random.nextInt(3) == 0) {
       batch.delete(key);
       model.remove(key);
     } else {

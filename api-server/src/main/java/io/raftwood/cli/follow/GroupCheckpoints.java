@@ -6,6 +6,7 @@ import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
  * then outdated. Not thread-safe.
  */
 public final class GroupCheckpoints {
-  private static final String PREFIX = "raftwood-follow:";
+  private static final String PREFIX = FollowCheckpoints.PREFIX.toUtf8();
   private static final String OFFSETS = "checkpoints";
   private static final String RULE = "rule";
   private static final Bytes SCRIPT = script();
@@ -100,7 +101,7 @@ public final class GroupCheckpoints {
 
   /** Those of {@code names} that are no follower's checkpoints. */
   public static List<Bytes> others(List<Bytes> names) {
-    return names.stream().filter(name -> !name.startsWith(Bytes.utf8(PREFIX))).toList();
+    return names.stream().filter(name -> !name.startsWith(FollowCheckpoints.PREFIX)).toList();
   }
 
   public static CommandFailedException mustStartOver(String why) {

@@ -111,7 +111,7 @@ public record RedisConfig(SettingValues values) {
           SettingTypes.optionalFlag(),
           "",
           "Whether FLUSHDB and FLUSHALL may delete keys. If unset, only FLUSHDB of databases 1 to 15"
-              + " may: database 0 has the keys written over HTTP, too.");
+              + " may, and of database 0 while it cannot hold keys of HTTP clients.");
 
   public static final Setting<Long> WORK_MAX =
       SECTION.add(

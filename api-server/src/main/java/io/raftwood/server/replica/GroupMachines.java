@@ -16,6 +16,7 @@ import io.raftwood.raft.Crossings;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.RowSweep;
+import io.raftwood.redis.machine.FlushMachine;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.pubsub.Holder;
 import io.raftwood.redis.pubsub.machine.SubscriptionMachine;
@@ -76,6 +77,7 @@ public record GroupMachines(
         : List.of(
             new KvMachine(expired),
             redis.apply(group),
+            new FlushMachine(),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
             new SweepMachine(TRIMS),
@@ -89,6 +91,7 @@ public record GroupMachines(
         new GuardMachine(),
         new KvMachine(),
         new RedisMachine(),
+        new FlushMachine(),
         new SubscriptionMachine(),
         new TreeMachine(),
         new SweepMachine(TRIMS),

@@ -54,7 +54,7 @@ public final class Catalogue {
   }
 
   /** Whether a key, a hash field or an object was ever stored. */
-  static boolean exists(StorageView view) {
+  public static boolean exists(StorageView view) {
     return view.get(TOTALS_KEY).isPresent();
   }
 
@@ -130,6 +130,13 @@ public final class Catalogue {
   /** The number of records in a row of {@link #slotsOf}. */
   public static long countOf(Bytes row) {
     return reader(row, 1 + Long.BYTES).u64();
+  }
+
+  /** Counts no keys and objects any more. A database that was used keeps its row. */
+  static void clearKeys(StorageBatch batch) {
+    if (exists(batch)) {
+      writeTotals(batch, KvStats.ZERO, totals(batch).hashes(), Objects.NONE);
+    }
   }
 
   /** Replaces the totals of {@code to}. A database that was used keeps its row. */

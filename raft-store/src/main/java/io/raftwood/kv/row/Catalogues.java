@@ -65,6 +65,16 @@ public final class Catalogues {
     Catalogue.moveTotals(database.within(prefix(slots)), database);
   }
 
+  /** All keys and objects of the database were removed; its tables stay. */
+  public static void clearKeys(ApplyContext context) {
+    Catalogue.clearKeys(context.batch());
+    Ownership ownership = context.ownership();
+    if (ownership.isPreparing()) {
+      Catalogue.clearKeys(half(context, ownership.cut() - 1));
+      Catalogue.clearKeys(half(context, ownership.cut()));
+    }
+  }
+
   /** The record {@code id} was added, removed or resized. */
   static void change(ApplyContext context, RecordId id, KvStats change) {
     Ownership ownership = context.ownership();

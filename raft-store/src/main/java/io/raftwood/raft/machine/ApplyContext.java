@@ -61,6 +61,12 @@ public record ApplyContext(
     };
   }
 
+  /** This context for changes that watchers must not see. */
+  public ApplyContext unwatched() {
+    return new ApplyContext(
+        batch, revision, clockMillis, level, ChangeSink.NONE, budget, ownership);
+  }
+
   /** For a query on the state with this command's changes so far. */
   public QueryContext asQuery() {
     return new QueryContext(batch, QueryClock.ofEntry(clockMillis), level, ownership);

@@ -143,6 +143,11 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   }
 
   @Override
+  public void deleteRange(KeyRange range) {
+    throw new UnsupportedOperationException("a range deletion has no price");
+  }
+
+  @Override
   public void assumeUnused(KeyRange range) {
     batch.assumeUnused(range);
   }

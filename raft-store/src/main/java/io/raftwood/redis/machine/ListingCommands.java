@@ -1,14 +1,17 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
 import io.raftwood.kv.object.RandomName;
+import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Slot;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
@@ -189,7 +192,10 @@ final class ListingCommands {
 
   private RedisReply flush(List<Integer> databases) {
     databases.forEach(context::requireWhole);
-    if (!databases.stream().allMatch(context::mayFlush)) {
+    Optional<FlushCommand> flush =
+        FlushCommand.allowed(databases, context::mayFlush)
+            .filter(allowed -> !allowed.ifRedisAlone() || has(Feature.ATOMIC_FLUSH));
+    if (flush.isEmpty() || FlushMachine.isRefused(flush.get(), context.found(0).context().view())) {
       return RedisErrors.flushRefusal(databases.get(0));
     }
     for (int database : databases) {
@@ -200,6 +206,11 @@ final class ListingCommands {
           Bytes.EMPTY,
           0,
           name -> {
+            if (flush.get().ifRedisAlone()
+                && name.startsWith(FollowCheckpoints.PREFIX)
+                && StoredKey.withoutValue(writer.context(), name).found().isPresent()) {
+              return true;
+            }
             // Not carried by the request, like the arguments of a script's DEL.
             writer.context().budget().take(DELETED_OVERHEAD + (long) name.length());
             writer.delete(new RedisWrite.Delete(List.of(name), true));

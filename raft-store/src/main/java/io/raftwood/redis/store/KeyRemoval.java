@@ -9,7 +9,6 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.scan.Shard;
 import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -30,8 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Deletes the keys and objects of all groups, in batches, so that other clients are served
- * meanwhile. Keys written meanwhile may remain. For one command.
+ * The flush below feature level 8. Deletes the keys and objects of all groups, in batches, so that
+ * other clients are served meanwhile. Keys written meanwhile may remain. For one command.
  */
 final class KeyRemoval {
   private RequestOptions options;
@@ -53,15 +52,11 @@ final class KeyRemoval {
   }
 
   /** Fails as {@link KvGroups#query} and {@link GroupClient#write} if no key is gone then. */
-  static CompletableFuture<Replicated<RedisReply>> run(
-      List<DatabaseClient> databases, RequestOptions options) {
+  static CompletableFuture<RedisReply> run(List<DatabaseClient> databases, RequestOptions options) {
     KeyRemoval removal = new KeyRemoval(options);
     Iterator<DatabaseClient> left = databases.iterator();
     return StepLoop.run(() -> removal.clear(left.next()).thenApply(done -> left.hasNext()))
-        .handle(
-            (done, failure) ->
-                new Replicated<>(
-                    failure == null ? RedisReply.OK : removal.unfinished(failure), -1, false));
+        .handle((done, failure) -> failure == null ? RedisReply.OK : removal.unfinished(failure));
   }
 
   /** Begins again if a group splits meanwhile. */
@@ -123,8 +118,7 @@ final class KeyRemoval {
     if (!begun || !(failure instanceof ReplicationException)) {
       throw new CompletionException(failure);
     }
-    return RedisReply.Error.of(
-        "only some keys were deleted, repeat the command: " + failure.getMessage());
+    return RedisErrors.partialFlush(failure.getMessage());
   }
 
   private CompletableFuture<Boolean> step() {

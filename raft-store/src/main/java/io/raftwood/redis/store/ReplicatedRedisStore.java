@@ -48,6 +48,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private final GroupClient client;
   private final KvGroups groups;
   private final StorePolicy policy;
+  private final Flushes flushes;
   private final TransactionSteps encoder;
   private final BooleanSupplier mayLackPins;
   private final WorkerAllowance allowance = new WorkerAllowance();
@@ -80,6 +81,7 @@ public final class ReplicatedRedisStore implements GroupStore {
     this.encoder = new TransactionSteps(policy);
     this.client = client;
     this.groups = groups;
+    this.flushes = new Flushes(client, groups, policy.mayFlush());
   }
 
   @Override
@@ -300,21 +302,11 @@ public final class ReplicatedRedisStore implements GroupStore {
     int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
     RedisListing plain = listing instanceof RedisListing.Of of ? of.listing() : listing;
     if (plain instanceof RedisListing.Clear clear) {
-      return clear(clear.databases(selected), options);
+      return flushes.run(clear.databases(selected), options.alone());
     }
     DatabaseClient database =
         new DatabaseClient(plain instanceof RedisListing.Sizes ? 0 : selected, client, groups);
     return new KeyListing(database, database, options.alone(), memory).reply(plain);
-  }
-
-  private CompletableFuture<Replicated<RedisReply>> clear(
-      List<Integer> numbers, RequestOptions options) {
-    if (!numbers.stream().allMatch(policy.mayFlush()::test)) {
-      return replied(RedisErrors.flushRefusal(numbers.get(0)));
-    }
-    return KeyRemoval.run(
-        numbers.stream().map(number -> new DatabaseClient(number, client, groups)).toList(),
-        options.alone());
   }
 
   private static CompletableFuture<Replicated<RedisReply>> withoutMap() {

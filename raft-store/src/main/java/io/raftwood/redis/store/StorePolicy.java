@@ -10,7 +10,8 @@ import java.util.function.IntSupplier;
 /**
  * What a node allows its Redis clients. Apply reads no setting, so log entries carry what it needs.
  *
- * @param mayFlush the databases that may be flushed
+ * @param mayFlush the databases that may always be flushed; see {@link
+ *     io.raftwood.redis.FlushCommand#allowed}
  * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
  * @param workMax the work limit of a script or transaction
  * @param level the cluster's feature level: below 7, a node may be unable to decode these settings

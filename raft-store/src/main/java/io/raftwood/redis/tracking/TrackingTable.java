@@ -67,7 +67,9 @@ public final class TrackingTable {
     /** The node cannot confirm that it has the recent events. */
     BEHIND,
     /** There are more invalidations than the client reads, or the node can match. */
-    OVERFLOW
+    OVERFLOW,
+    /** A database was flushed that had too many keys to name them. */
+    FLUSH
   }
 
   /** What to send to a client: that it drop its whole cache, or else these keys. */
@@ -204,6 +206,10 @@ public final class TrackingTable {
   synchronized void changed(List<KeyEvent> events) {
     int steps = 0;
     for (KeyEvent event : events) {
+      if (event.isFlushMarker()) {
+        flushAll(FlushReason.FLUSH, tracker -> tracker.databases.contains(event.database()));
+        continue;
+      }
       // A write that finds a key expired reports that too, but has not caused it.
       boolean expiry = event.name() == EventName.EXPIRED || event.name() == EventName.HEXPIRED;
       long writer = expiry ? 0 : origins.getOrDefault(event.origin(), 0L);
@@ -234,7 +240,12 @@ public final class TrackingTable {
 
   /** Invalidates all that any client may have cached. */
   synchronized void flushAll(FlushReason reason) {
+    flushAll(reason, tracker -> true);
+  }
+
+  private void flushAll(FlushReason reason, Predicate<Tracker> concerned) {
     trackers.stream()
+        .filter(concerned)
         .filter(
             tracker ->
                 !tracker.entries.isEmpty()

@@ -148,11 +148,11 @@ final class ApplyView implements StorageView {
   void committed(OverlayBatch batch) {
     commits++;
     extensions = 0;
-    if (changesLeft > batch.changes()) {
+    if (changesLeft > batch.changes() && batch.deletedRanges().isEmpty()) {
       changesLeft -= batch.changes();
       // First, since a window that began after its object's first row would lack that.
       beginWindows(batch);
-    } else if (changesLeft > 0) {
+    } else if (changesLeft > 0 || !batch.deletedRanges().isEmpty()) {
       forget();
     }
     batch.forEach(this::change);

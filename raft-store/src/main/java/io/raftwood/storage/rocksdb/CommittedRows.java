@@ -29,13 +29,17 @@ final class CommittedRows {
   private static final int BATCH_HEADER_BYTES = 12;
   private static final int DELETION = 0;
   private static final int PUT = 1;
+  private static final int RANGE_DELETION = 15;
   private static final Optional<Bytes> UNBUFFERED = Optional.of(Bytes.EMPTY);
 
   private final RocksDB db;
   private final SharedResources shared;
   private final DeletedSpace garbage;
   private final RowCache cache;
-  private final long owner;
+
+  /** Renewed after a range deletion, since the caches cannot find the rows of a range. */
+  private volatile long owner;
+
   private final Gaps gaps = new Gaps();
 
   /** Write-locked during a commit; readers validate optimistically, and seldom wait. */
@@ -126,7 +130,7 @@ final class CommittedRows {
   /** Makes the changes visible, all at once; one thread at a time. */
   void commit(ChangedRows changes) throws RocksDBException {
     Extent extent = new Extent(changes);
-    if (extent.isLarge()) {
+    if (extent.isLarge() || !changes.deletedRanges().isEmpty()) {
       shared.reading().disk().noteValue(extent.longest);
       pass(changes);
       return;
@@ -149,6 +153,12 @@ final class CommittedRows {
         (key, value) ->
             bytes.add(
                 1L + ByteWriter.sizedLength(key) + value.map(ByteWriter::sizedLength).orElse(0)));
+    for (KeyRange range : changes.deletedRanges()) {
+      bytes.add(
+          1L
+              + ByteWriter.sizedLength(range.from())
+              + ByteWriter.sizedLength(range.to().orElseThrow()));
+    }
     return bytes.sum();
   }
 
@@ -284,6 +294,12 @@ final class CommittedRows {
       db.write(shared.writing(), batch);
     }
     gaps.endWrite();
+    if (!changes.deletedRanges().isEmpty()) {
+      owner = cache.owner();
+      garbage.rangeDeleted();
+      // Iterators seek past the covered rows of older files, but step over those of the memtable.
+      db.flush(shared.relieving());
+    }
     changes.forEach(
         (key, value) -> {
           cache.changed(owner, key, value);
@@ -305,7 +321,10 @@ final class CommittedRows {
     ByteWriter batch =
         new ByteWriter(BATCH_HEADER_BYTES + Math.toIntExact(bytes))
             .u64(0)
-            .u32(Integer.reverseBytes(changes.changes()));
+            .u32(Integer.reverseBytes(changes.deletedRanges().size() + changes.changes()));
+    for (KeyRange range : changes.deletedRanges()) {
+      batch.u8(RANGE_DELETION).sized(range.from()).sized(range.to().orElseThrow());
+    }
     changes.forEach(
         (key, value) -> {
           batch.u8(value.isPresent() ? PUT : DELETION).sized(key);

@@ -35,7 +35,7 @@ final class DeletedSpace {
   private final TableSample tables;
   private long found = -1;
 
-  /** The blobs that were dead before {@link #deletedBlobs} began to count. */
+  /** The blobs that were dead before {@link #deletedBlobs} began to count; negative = unknown. */
   private final AtomicLong earlierBlobs = new AtomicLong(-1);
 
   private final AtomicBoolean fullDemanded = new AtomicBoolean();
@@ -71,6 +71,14 @@ final class DeletedSpace {
     }
   }
 
+  /** Rows were deleted whose keys are unknown, so only samples of the files can find them. */
+  void rangeDeleted() {
+    tables.invalidate();
+    deletedBlobs.reset();
+    // A new number each time, so that a sample in progress does not count.
+    earlierBlobs.updateAndGet(bytes -> Math.min(bytes, 0) - 1);
+  }
+
   /** Bytes that could be freed, estimated. Reads samples of the files. */
   long bytes() throws RocksDBException {
     List<Bytes> rows;
@@ -91,8 +99,9 @@ final class DeletedSpace {
 
   private long inBlobs() throws RocksDBException {
     long counted = deletedBlobs.bytes();
-    if (earlierBlobs.get() < 0) {
-      earlierBlobs.compareAndSet(-1, Math.max(0, BlobSample.deadBytes(db) - counted));
+    long earlier = earlierBlobs.get();
+    if (earlier < 0) {
+      earlierBlobs.compareAndSet(earlier, Math.max(0, BlobSample.deadBytes(db) - counted));
     }
     // Deleted blobs become garbage that RocksDB counts: their sum would count them twice.
     return Math.max(

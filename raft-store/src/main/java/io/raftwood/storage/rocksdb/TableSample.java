@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -45,6 +46,7 @@ final class TableSample {
 
   private final RocksDB db;
   private final double[] deadShares = new double[RANGES];
+  private final AtomicBoolean invalid = new AtomicBoolean();
   private int next;
   private long readBytes;
   private long sampledBytes;
@@ -68,7 +70,7 @@ final class TableSample {
     if (tableBytes < TABLE_BYTES_MIN || isPinned()) {
       return 0;
     }
-    if (tableBytes != sampledBytes && isOutdated(tableBytes)) {
+    if (invalid.getAndSet(false) || tableBytes != sampledBytes && isOutdated(tableBytes)) {
       sampledSequence = db.getLatestSequenceNumber();
       largestRow = 0;
       sampledBytes = tableBytes;
@@ -97,6 +99,11 @@ final class TableSample {
   private boolean isPinned() throws RocksDBException {
     return db.getLongProperty("rocksdb.num-snapshots") > 0
         && db.getLongProperty("rocksdb.oldest-snapshot-sequence") < reclaimed;
+  }
+
+  /** Any number of rows may have died. Does not wait for a sample in progress. */
+  void invalidate() {
+    invalid.set(true);
   }
 
   synchronized void noteReclaim() {

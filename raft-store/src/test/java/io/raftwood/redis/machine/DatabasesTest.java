@@ -351,6 +351,7 @@ class DatabasesTest {
 
   @Test
   void aFlushIsAllowedByDatabase() {
+    redis.apply(new KvCommand.Put(RecordId.key(Bytes.utf8("k")), Bytes.utf8("v"), 0, 0));
     SOME.forEach(database -> call(database, "set k v"));
     RedisStore usual = new ReplicatedRedisStore(redis, redis, database -> database != 0);
     RedisStore strict = new ReplicatedRedisStore(redis, redis, database -> false);
@@ -373,7 +374,7 @@ class DatabasesTest {
 
   @Test
   void belowLevelSixAllIsFlushedWithDatabaseZero() {
-    LevelGate gate = new LevelGate("the cluster", List.of(machine));
+    LevelGate gate = new LevelGate("the cluster", List.of(machine, new FlushMachine()));
     GroupClient gated =
         new GroupClient() {
           @Override

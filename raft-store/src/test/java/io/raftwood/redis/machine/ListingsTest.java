@@ -6,6 +6,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.RecordId;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Slot;
@@ -178,7 +180,7 @@ class ListingsTest {
   @Test
   void theReceivingNodeDecidesWhatMayBeFlushed() {
     store = new ReplicatedRedisStore(redis, redis, database -> database != 0);
-    redis.call("set", "k", "v");
+    redis.apply(new KvCommand.Put(RecordId.key(Bytes.utf8("k")), Bytes.utf8("v"), 0, 0));
     redis.callIn(2, words("set k v"));
 
     assertThat(eval(2, "redis.call('select', 0) " + CALL, "flushdb"))

@@ -10,6 +10,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -18,6 +19,7 @@ import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -130,6 +132,7 @@ class ReplicatedRedisStoreTest {
 
   @Test
   void whoeverDeletesAllKeysIsToldIfSomeAreLeft() {
+    InMemoryRedis redis = new InMemoryRedis(FeatureLevel.RELEASE_1_1);
     for (int i = 0; i < 2500; i++) {
       redis.call("set", "k" + i, "v");
     }
@@ -141,8 +144,8 @@ class ReplicatedRedisStoreTest {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
               RoutingKey key, int family, Bytes command, RequestOptions options) {
-            if (InvocationCodec.isInvocation(command)) {
-              // It is about receipts, and deletes no key.
+            if (InvocationCodec.isInvocation(command) || family == FlushCommand.FAMILY) {
+              // It is about receipts or above the level, and deletes no key.
               return redis.write(key, family, command, options);
             }
             if (!crowded.isEmpty()) {

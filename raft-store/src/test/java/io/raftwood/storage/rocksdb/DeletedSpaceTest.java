@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.Tablet;
@@ -106,6 +107,42 @@ class DeletedSpaceTest {
 
     assertThat(tablet.uselessBytes()).isZero();
     assertThat(tablet.figures().diskBytes()).isLessThan(3 * MIB);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void aDeletedRange(boolean inBlobs, boolean restart) {
+    close();
+    store =
+        new RocksDbTabletStore(
+            directory.resolve("store"), new RocksDbSettings(MIB, 64 * MIB, 16 * MIB, 2));
+    tablet = store.open("g");
+    if (inBlobs) {
+      tablet.allowBlobFiles();
+    }
+    for (int first : new int[] {0, 1000}) {
+      put(first, 1000, 10_000);
+      tablet.flush();
+    }
+    freeAll();
+    assertThat(tablet.uselessBytes()).isZero();
+
+    StorageBatch batch = tablet.newBatch();
+    batch.deleteRange(KeyRange.of(key(100), key(1900)));
+    tablet.commit(batch);
+    tablet.flush();
+    if (restart) {
+      close();
+      open();
+    }
+
+    // RocksDB may have begun to free them by itself.
+    long useless = tablet.uselessBytes();
+    assertThat(tablet.figures().diskBytes() - useless).isLessThan(5 * MIB);
+    freeAll();
+    assertThat(tablet.figures().diskBytes()).isLessThan(3 * MIB);
+    assertThat(tablet.get(key(1899))).isEmpty();
+    assertThat(tablet.get(key(1900))).isPresent();
   }
 
   @Test

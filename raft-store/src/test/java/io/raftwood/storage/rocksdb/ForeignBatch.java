@@ -12,6 +12,9 @@ final class ForeignBatch implements StorageBatch {
   public void put(Bytes key, Bytes value) {}
 
   @Override
+  public void deleteRange(KeyRange range) {}
+
+  @Override
   public void delete(Bytes key) {}
 
   @Override

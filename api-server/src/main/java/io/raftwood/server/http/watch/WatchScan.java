@@ -279,11 +279,17 @@ final class WatchScan implements AutoCloseable {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<Step> take(String group, ChangeRead read) {
-    if (read instanceof ChangeRead.Gone gone) {
-      throw new GoneException(gone.reason());
+  private static ChangeRead.Page complete(ChangeRead read) {
+    if (read instanceof ChangeRead.Page page
+        && page.changes().stream().noneMatch(Change::isFlushMarker)) {
+      return page;
     }
-    ChangeRead.Page found = (ChangeRead.Page) read;
+    throw new GoneException(
+        read instanceof ChangeRead.Gone gone ? gone.reason() : ChangeRead.Reason.TOO_OLD);
+  }
+
+  private CompletableFuture<Step> take(String group, ChangeRead read) {
+    ChangeRead.Page found = complete(read);
     Optional<InitialStateCursor> sent = cursor.stateOf(group);
     // A pending page of the state is sent before the changes that follow its position.
     Optional<ChangePosition> limit =

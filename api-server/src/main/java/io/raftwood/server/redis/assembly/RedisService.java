@@ -122,7 +122,9 @@ public final class RedisService {
                   public void accept(String group, List<Event> changes, ChangePosition next) {
                     List<DatabaseKey> keys = new ArrayList<>(changes.size());
                     for (Event change : changes) {
-                      if (change instanceof KeyEvent event) {
+                      if (change instanceof KeyEvent event && event.isFlushMarker()) {
+                        listener.missed();
+                      } else if (change instanceof KeyEvent event) {
                         keys.add(new DatabaseKey(event.database(), event.key()));
                       }
                     }

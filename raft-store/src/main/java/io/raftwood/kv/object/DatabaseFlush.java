@@ -1,0 +1,210 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangeTarget;
+import io.raftwood.change.ChangeType;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.FollowCheckpoints;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.row.Catalogue;
+import io.raftwood.kv.row.Catalogues;
+import io.raftwood.kv.row.Databases;
+import io.raftwood.kv.row.ForeignRows;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.kv.row.RecordRow;
+import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Removes all strings and objects of databases, for one command. A database keeps its object
+ * counter, the marks of its receipts and its sweep; database 0 also hustdb's tables.
+ */
+public final class DatabaseFlush {
+  /** So many rows are deleted one by one: thousands of range tombstones would slow every read. */
+  private static final int SINGLE_ROWS_MAX = 10_000;
+
+  private static final long SINGLE_BYTES_MAX = 8 << 20;
+
+  /** What a deleted row takes in the batch beside its key. */
+  private static final int ROW_OVERHEAD = 200;
+
+  /** The rows of a key with an expiry, by which a page is sized. */
+  private static final int ROWS_PER_KEY = 3;
+
+  /** About 3,000 checkpoints; a follower has one in each group. */
+  private static final long SPARED_BYTES_MAX = 1 << 20;
+
+  private static final List<KeyRange> NAMES =
+      List.of(RowKeys.keys(SlotRange.ALL), ObjectKeys.heads(SlotRange.ALL));
+
+  /** The last range has the heads, the objects that wait for a purge, and all elements. */
+  private static final List<KeyRange> CONTENT =
+      List.of(
+          Keyspace.KV.range(),
+          Keyspace.KV_BY_NAME.range(),
+          new KeyRange(ObjectKeys.heads(SlotRange.ALL).from(), Keyspace.ELEMENT.range().to()));
+
+  private final ApplyContext group;
+  private final FlushedKeys flushed = new FlushedKeys();
+  private final Map<Bytes, RecordRow> spared = new TreeMap<>();
+  private long rowsLeft = SINGLE_ROWS_MAX;
+  private long bytesLeft = SINGLE_BYTES_MAX;
+
+  public DatabaseFlush(ApplyContext group) {
+    this.group = group;
+  }
+
+  /**
+   * For a flush of only database 0: keeps the {@link FollowCheckpoints}; false if they are too
+   * many.
+   */
+  public boolean spareCheckpoints() {
+    long bytes = 0;
+    try (StorageCursor rows =
+        group
+            .batch()
+            .scan(KeyRange.prefix(RowKeys.named(RecordId.key(FollowCheckpoints.PREFIX))))) {
+      while (bytes <= SPARED_BYTES_MAX && rows.next()) {
+        bytes += (long) ROW_OVERHEAD + rows.key().length() + rows.value().length();
+        if (!ForeignRows.isForeign(group.ownership(), rows.key())) {
+          spared.put(RowKeys.anyId(rows.key()).name(), new RecordRow(rows.value()));
+        }
+      }
+    }
+    group.budget().take(bytes);
+    return bytes <= SPARED_BYTES_MAX;
+  }
+
+  /**
+   * Empties the database {@code number}.
+   *
+   * @return false if it has removed only a page of keys. Beside tables, each key has to leave their
+   *     common expiry index by itself, so a large database 0 must shrink first
+   */
+  public boolean run(int number) {
+    ApplyContext database = Databases.in(number, group);
+    if (!Catalogue.exists(database.batch())) {
+      return true;
+    }
+    boolean besideTables = number == 0 && hasTables();
+    Optional<List<FlushedKeys.Key>> keys = flushed.list(database, number == 0);
+    if (keys.isPresent()) {
+      keys.get().forEach(key -> forget(database, key, besideTables));
+    } else if (besideTables) {
+      NAMES.forEach(this::removePage);
+      return false;
+    } else {
+      reportAll(database);
+    }
+    for (KeyRange range : CONTENT) {
+      delete(database.batch(), range, keys.isPresent());
+    }
+    if (!besideTables) {
+      delete(database.batch(), Keyspace.EXPIRY.range(), keys.isPresent());
+    }
+    Catalogues.clearKeys(database);
+    new PoppedKeys(database.batch()).forgetAll(group.revision());
+    spared.forEach(
+        (name, row) ->
+            new StoredRecord(group.unwatched(), RecordId.key(name))
+                .write(row, StoredObject::giveWay));
+    return true;
+  }
+
+  private boolean hasTables() {
+    try (StorageCursor tables =
+        Catalogues.tables(group.asQuery()).scan(Catalogue.tablesBehind(Bytes.EMPTY))) {
+      return tables.next();
+    }
+  }
+
+  private void forget(ApplyContext database, FlushedKeys.Key key, boolean besideTables) {
+    if (spared.containsKey(key.name())) {
+      return;
+    }
+    if (besideTables && key.dueMillis() != 0) {
+      database.batch().delete(RowKeys.expiry(key.dueMillis(), key.row()));
+    }
+    if (key.type() == KeyEvent.STRING) {
+      database
+          .changes()
+          .removed(
+              StoredRecord.subject(RecordId.key(key.name())), ChangeType.DELETED, key.version());
+    }
+    database.changes().event(EventName.FLUSHED, key.type(), key.name());
+  }
+
+  /** See {@link io.raftwood.change.Change#isFlushMarker}. */
+  private void reportAll(ApplyContext database) {
+    if (Catalogue.totals(database.batch()).keys().count() > spared.size()) {
+      database
+          .changes()
+          .removed(ChangeTarget.whole(ChangeKind.KEY, Bytes.EMPTY), ChangeType.DELETED, 0);
+    }
+    database.changes().event(EventName.FLUSHED, KeyEvent.STRING, Bytes.EMPTY);
+  }
+
+  private void delete(StorageBatch batch, KeyRange range, boolean mayBeSmall) {
+    if (!mayBeSmall || !deleteEach(batch, range)) {
+      batch.deleteRange(range);
+    }
+  }
+
+  private boolean deleteEach(StorageBatch batch, KeyRange range) {
+    try (StorageCursor rows = batch.scan(range)) {
+      while (hasRowsLeft() && rows.next()) {
+        take(1, rows.key().length() + (long) rows.value().length());
+        batch.delete(rows.key());
+      }
+    }
+    return hasRowsLeft();
+  }
+
+  /** Removes foreign keys too, or each page would have to pass them again. */
+  private void removePage(KeyRange names) {
+    try (StorageCursor rows = group.batch().scan(names)) {
+      while (hasRowsLeft() && rows.next()) {
+        Bytes row = rows.key();
+        ApplyContext context =
+            ForeignRows.isForeign(group.ownership(), row) ? group.unwatched() : group;
+        if (ObjectKeys.isHead(row)) {
+          new StoredObject(context.unwatched(), ObjectKeys.name(row)).dropForGood();
+          context
+              .changes()
+              .event(
+                  EventName.FLUSHED,
+                  ObjectRow.decode(rows.value()).type().number(),
+                  ObjectKeys.name(row));
+          take(ROWS_PER_KEY, row.length());
+        } else if (!spared.containsKey(RowKeys.recordId(row).name())) {
+          StoredRecord string = StoredRecord.withoutValue(context, RowKeys.recordId(row));
+          string.remove();
+          string.liveAt(group.clockMillis()).ifPresent(live -> string.report(EventName.FLUSHED));
+          take(ROWS_PER_KEY, row.length() + (long) string.row().orElseThrow().encoded().length());
+        }
+      }
+    }
+  }
+
+  private boolean hasRowsLeft() {
+    return rowsLeft > 0 && bytesLeft > 0;
+  }
+
+  private void take(int rows, long bytes) {
+    rowsLeft -= rows;
+    bytesLeft -= bytes;
+    group.budget().take((long) rows * ROW_OVERHEAD + bytes);
+  }
+}

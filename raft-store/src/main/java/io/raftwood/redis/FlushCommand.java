@@ -1,0 +1,73 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Layout;
+import io.raftwood.kv.DatabaseSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/**
+ * {@code FLUSHDB} or {@code FLUSHALL} in one group.
+ *
+ * @param ifRedisAlone the default flush of database 0: a marked group refuses it, and it spares the
+ *     checkpoints of {@code import --follow}
+ */
+public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
+  /** The family of flushes in log entries. As a query, a flush asks whether it would be refused. */
+  public static final int FAMILY = 11;
+
+  public static final Layout<FlushCommand> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new FlushCommand(
+                  f.field(FlushCommand::databases, DatabaseSet.LAYOUT),
+                  f.flag(FlushCommand::ifRedisAlone)));
+
+  public FlushCommand {
+    if (ifRedisAlone && !databases.equals(DatabaseSet.of(0))) {
+      throw new IllegalArgumentException("only database 0 is shared, not " + databases);
+    }
+  }
+
+  /**
+   * The flush of {@code databases}, unless a node's setting forbids it. Only the default setting
+   * allows the other databases without database 0.
+   */
+  public static Optional<FlushCommand> allowed(List<Integer> databases, IntPredicate mayFlush) {
+    boolean always = databases.stream().allMatch(mayFlush::test);
+    DatabaseSet set = DatabaseSet.of(databases.stream().mapToInt(Integer::intValue).toArray());
+    return always || databases.equals(List.of(0)) && mayFlush.test(1)
+        ? Optional.of(new FlushCommand(set, !always))
+        : Optional.empty();
+  }
+
+  /** How a flush has ended. Ordinals are part of the format. */
+  public enum Status {
+    /** The databases are empty; to a query: the flush is allowed. */
+    DONE,
+    /** Some keys are gone, and it has to be sent again for the rest. */
+    UNFINISHED,
+    /** Nothing was done: other commands have used up the log entry's budget. */
+    CROWDED,
+    /** Nothing was done: the group has the mark. */
+    SHARED,
+    /** Nothing was done: there are too many checkpoints to spare. */
+    TOO_MANY_SPARED
+  }
+
+  /**
+   * A group's result.
+   *
+   * @param index the log has no command between here and the flush's entry; 0 if nothing was done.
+   *     A retry has a later entry, but this result
+   */
+  public record Result(Status status, long index) {
+    public static final Layout<Result> LAYOUT =
+        Layout.inFormat(
+            1,
+            f ->
+                new Result(
+                    f.oneOf(Result::status, List.of(Status.values())), f.counter(Result::index)));
+  }
+}

@@ -1,0 +1,187 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
+import io.raftwood.kv.FollowCheckpoints;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.scan.StepLoop;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
+import io.raftwood.redis.FlushCommand;
+import io.raftwood.redis.FlushCommand.Result;
+import io.raftwood.redis.FlushCommand.Status;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
+
+/** Sends one client's flush to all groups of its databases at once, and flushes no slot twice. */
+final class ClusterFlush {
+  private static final RedisReply.Error TOO_MANY_SPARED =
+      RedisReply.Error.of(
+          "too many keys begin with %s, which FLUSHDB spares: delete them, or set redis.allow-flush"
+              .formatted(FollowCheckpoints.PREFIX.toUtf8()));
+
+  private final GroupClient client;
+  private final KvGroups groups;
+  private final FlushCommand command;
+  private final Bytes payload;
+  private final List<DatabaseClient> databases;
+  private final Map<String, Long> indexes = new ConcurrentHashMap<>();
+  private final Queue<SlotRange> flushed = new ConcurrentLinkedQueue<>();
+
+  /** All but those of a split, after which the flush goes on. */
+  private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+
+  private volatile Optional<RedisReply.Error> refusal = Optional.empty();
+
+  /**
+   * How a flush has ended.
+   *
+   * @param indexes by group, its first {@link Result#index}: the state before that index has all
+   *     keys. Lacks the groups that have not confirmed a removal, and all below feature level 8
+   */
+  record Outcome(RedisReply reply, Map<String, Long> indexes) {}
+
+  ClusterFlush(GroupClient client, KvGroups all, FlushCommand command) {
+    this.client = client;
+    this.command = command;
+    payload = FlushCommand.LAYOUT.encode(command);
+    databases =
+        command.databases().numbers().stream()
+            .map(number -> new DatabaseClient(number, client, all))
+            .toList();
+    groups = databases.size() == 1 ? databases.get(0) : all;
+  }
+
+  /** Fails as {@link GroupClient#write} if no key is known to be gone. */
+  CompletableFuture<Outcome> run(RequestOptions options) {
+    // A replica that lags could miss the mark, and let the other groups flush.
+    RequestOptions current =
+        new RequestOptions(
+            ReadConsistency.LINEARIZABLE,
+            false,
+            options.deadline(),
+            Optional.empty(),
+            options.executor());
+    CompletableFuture<Void> asked =
+        command.ifRedisAlone()
+            ? inAllGroups(current, this::ask)
+            : CompletableFuture.completedFuture(null);
+    return asked
+        .thenCompose(done -> inAllGroups(options, this::flush))
+        .exceptionally(this::fail)
+        .thenCompose(done -> reply(options))
+        .thenApply(reply -> new Outcome(reply, new TreeMap<>(indexes)));
+  }
+
+  /** Does nothing once a group has refused or failed: its flush may have been applied. */
+  private CompletableFuture<Void> inAllGroups(
+      RequestOptions options,
+      BiFunction<KvGroups.Group, RequestOptions, CompletableFuture<Void>> request) {
+    return groups.replanning(
+        options,
+        planned ->
+            CompletableFuture.allOf(
+                pending().stream()
+                    .map(
+                        group -> request.apply(group, planned).exceptionally(this::failUnlessMoved))
+                    .toArray(CompletableFuture[]::new)));
+  }
+
+  private List<KvGroups.Group> pending() {
+    return refusal.isPresent() || !failures.isEmpty()
+        ? List.of()
+        : groups.groups().stream()
+            .filter(
+                group -> flushed.stream().noneMatch(slots -> slots.contains(group.slots().from())))
+            .toList();
+  }
+
+  private Void failUnlessMoved(Throwable thrown) {
+    if (SlotsMovedException.isCauseOf(thrown)) {
+      throw new CompletionException(Futures.cause(thrown));
+    }
+    return fail(thrown);
+  }
+
+  private Void fail(Throwable thrown) {
+    failures.add(Futures.cause(thrown));
+    return null;
+  }
+
+  private CompletableFuture<Void> ask(KvGroups.Group group, RequestOptions options) {
+    return client
+        .read(group.slots().from(), new Query(FlushCommand.FAMILY, payload), options)
+        .thenAccept(done -> noteRefusal(Result.LAYOUT.decode(done.value()).status()));
+  }
+
+  private CompletableFuture<Void> flush(KvGroups.Group group, RequestOptions options) {
+    return StepLoop.run(
+        () ->
+            client
+                .write(group.slots().from(), FlushCommand.FAMILY, payload, options)
+                .thenApply(done -> goesOn(group, Result.LAYOUT.decode(done.value()))));
+  }
+
+  private boolean goesOn(KvGroups.Group group, Result result) {
+    noteRefusal(result.status());
+    if (result.index() > 0) {
+      indexes.putIfAbsent(group.name(), result.index());
+    }
+    if (result.status() == Status.DONE) {
+      flushed.add(group.slots());
+    }
+    return result.status() == Status.UNFINISHED || result.status() == Status.CROWDED;
+  }
+
+  private void noteRefusal(Status status) {
+    if (status == Status.SHARED) {
+      refusal = Optional.of(RedisErrors.flushRefusal(0));
+    } else if (status == Status.TOO_MANY_SPARED) {
+      refusal = Optional.of(TOO_MANY_SPARED);
+    }
+  }
+
+  private CompletableFuture<RedisReply> reply(RequestOptions options) {
+    if (!failures.isEmpty() && failures.stream().allMatch(LevelTooLowException.class::isInstance)) {
+      if (!command.ifRedisAlone()) {
+        return KeyRemoval.run(databases, options);
+      }
+      failures.clear();
+      noteRefusal(Status.SHARED);
+    }
+    Optional<Throwable> failure =
+        failures.stream().min(Comparator.comparing(ClusterFlush::didNothing));
+    if (indexes.isEmpty() && failure.isPresent()) {
+      return CompletableFuture.failedFuture(failure.get());
+    }
+    Optional<RedisReply> error =
+        indexes.isEmpty()
+            ? refusal.map(RedisReply.class::cast)
+            : failure
+                .map(why -> String.valueOf(why.getMessage()))
+                .or(() -> refusal.map(RedisReply.Error::message))
+                .map(RedisErrors::partialFlush);
+    return CompletableFuture.completedFuture(error.orElse(RedisReply.OK));
+  }
+
+  private static boolean didNothing(Throwable failure) {
+    return failure instanceof ReplicationException known && known.certainlyNotApplied();
+  }
+}

@@ -1,0 +1,52 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.FlushCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The flushes of a node's clients, outside of scripts and transactions. Thread-safe. */
+final class Flushes {
+  private static final Logger LOG = LoggerFactory.getLogger(Flushes.class);
+  private static final Duration WARNING_PAUSE = Duration.ofMinutes(1);
+
+  private final GroupClient client;
+  private final KvGroups groups;
+  private final IntPredicate mayFlush;
+  private volatile Deadline nextWarning = Deadline.after(Duration.ZERO);
+
+  Flushes(GroupClient client, KvGroups groups, IntPredicate mayFlush) {
+    this.client = client;
+    this.groups = groups;
+    this.mayFlush = mayFlush;
+  }
+
+  CompletableFuture<Replicated<RedisReply>> run(List<Integer> databases, RequestOptions options) {
+    return FlushCommand.allowed(databases, mayFlush)
+        .map(
+            command ->
+                new ClusterFlush(client, groups, command).run(options).thenApply(this::completed))
+        .orElseGet(() -> ReplicatedRedisStore.replied(RedisErrors.flushRefusal(databases.get(0))));
+  }
+
+  private Replicated<RedisReply> completed(ClusterFlush.Outcome outcome) {
+    // Cache libraries swallow the error, and go on serving what they meant to clear.
+    if (outcome.reply().equals(RedisErrors.flushRefusal(0)) && nextWarning.passed()) {
+      nextWarning = Deadline.after(WARNING_PAUSE);
+      LOG.warn(
+          "FLUSHDB of database 0 was refused, since it may hold keys of HTTP clients: give the"
+              + " application another database, or set redis.allow-flush to true");
+    }
+    return new Replicated<>(outcome.reply(), -1, false);
+  }
+}
