@@ -121,6 +121,9 @@ public enum Feature {
   CACHED_QUERIES(8),
   /** Scripts that were loaded, or have run again, outlast those that ran once. */
   KEPT_SCRIPTS(8),
+
+  /** Commands skip lookups and writes that earlier levels repeat, and charge for. */
+  FEWER_LOOKUPS(8),
   /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
   MERGED_WRITES(8),
   /** Groups pick the key of {@code RANDOMKEY}, evenly; so do scripts and transactions. */

@@ -50,6 +50,9 @@ public enum Keyspace {
   /** The progress of counting or trimming for a split. */
   SWEEP(20);
 
+  /** In {@link #RECEIPT}, the second byte of the rows that mark the keys with receipts. */
+  public static final int RECEIPT_MARKS = 3;
+
   private final int tag;
 
   Keyspace(int tag) {

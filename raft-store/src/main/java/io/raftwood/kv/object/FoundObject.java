@@ -49,7 +49,7 @@ public final class FoundObject {
     if (!Feature.OBJECTS.isEnabledAt(context.level())) {
       return Optional.empty();
     }
-    return ObjectRow.find(context.view(), name)
+    return Heads.find(context.view(), name)
         .filter(row -> context.clock().isLive(row.endMillis()))
         .map(row -> new FoundObject(context.view(), row, context.clock()));
   }

@@ -122,7 +122,23 @@ public sealed class FoundStream permits StoredStream {
         wanted <= SHORT_WALK
             ? range -> object.view().first(range, false, (int) wanted)
             : scan(false);
-    id.next().ifPresent(from -> rows(from, StreamId.MAX, open, more));
+    StreamId last = counters.lastId();
+    if (!readsOpenEnded()) {
+      id.next().ifPresent(from -> rows(from, StreamId.MAX, open, more));
+    } else if (length > 0 && id.isBefore(last)) {
+      Bytes from = id.isBefore(firstId) ? key(firstId) : behind(key(id));
+      walk(
+          open.apply(KeyRange.of(from, behind(key(StreamId.MAX)))),
+          (found, row) -> !last.isBefore(found) && more.test(found, row) && found.isBefore(last));
+    }
+  }
+
+  /**
+   * Whether a read begins exactly where the last one ended, and covers entries yet to be added. The
+   * window that it leaves at apply then serves the next ones.
+   */
+  boolean readsOpenEnded() {
+    return false;
   }
 
   private Function<KeyRange, StorageCursor> scan(boolean backward) {
@@ -150,8 +166,11 @@ public sealed class FoundStream permits StoredStream {
     if (length == 0 || most.isBefore(least)) {
       return true;
     }
-    KeyRange range = KeyRange.of(key(least), behind(key(most)));
-    try (StorageCursor rows = open.apply(range)) {
+    return walk(open.apply(KeyRange.of(key(least), behind(key(most)))), more);
+  }
+
+  private static boolean walk(StorageCursor rows, BiPredicate<StreamId, StorageCursor> more) {
+    try (rows) {
       while (rows.next()) {
         if (!more.test(StreamId.read(new ByteReader(ObjectKeys.suffixOf(rows.key()))), rows)) {
           return false;

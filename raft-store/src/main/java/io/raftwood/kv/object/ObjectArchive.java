@@ -71,7 +71,7 @@ public final class ObjectArchive {
   /** Adds the elements after {@code last} of an object, which may be gone. */
   private static Optional<Bytes> takeRest(
       StorageView view, int slot, Bytes object, boolean ordered, Bytes last, PageBuilder page) {
-    Optional<ObjectRow> row = ObjectRow.find(view, object);
+    Optional<ObjectRow> row = Heads.find(view, object);
     if (row.isEmpty()) {
       return Optional.empty();
     }

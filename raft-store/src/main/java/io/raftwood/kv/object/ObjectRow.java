@@ -8,8 +8,6 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageException;
-import io.raftwood.storage.StorageView;
-import java.util.Optional;
 
 /**
  * The head of an object, format 1 to 3, specified in {@code docs/internals/formats}.
@@ -35,11 +33,6 @@ public record ObjectRow(
   private static final int WITH_TOMBSTONES = 2;
   private static final int WITH_DETAIL = 3;
   private static final int BYTES = 2 + 5 * Long.BYTES;
-
-  /** The object called {@code name}, expired or not. */
-  static Optional<ObjectRow> find(StorageView view, Bytes name) {
-    return view.get(ObjectKeys.head(name)).map(ObjectRow::decode);
-  }
 
   /** Reads a head; {@link StorageException} when it is none of a known format, which is a fault. */
   public static ObjectRow decode(Bytes row) {

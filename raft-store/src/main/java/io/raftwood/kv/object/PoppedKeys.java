@@ -16,7 +16,6 @@ import java.util.Optional;
  * since.
  */
 public record PoppedKeys(StorageBatch batch) {
-  private static final int MARK = 3;
 
   /** All marks; the key follows this prefix. */
   public static final KeyRange MARKS = KeyRange.prefix(row(Bytes.EMPTY));
@@ -39,7 +38,7 @@ public record PoppedKeys(StorageBatch batch) {
   }
 
   private static Bytes row(Bytes key) {
-    return Bytes.of(Keyspace.RECEIPT.tag(), MARK).concat(key);
+    return Bytes.of(Keyspace.RECEIPT.tag(), Keyspace.RECEIPT_MARKS).concat(key);
   }
 
   /** A client deletes or replaces {@code key}: nothing that was popped from it goes back. */

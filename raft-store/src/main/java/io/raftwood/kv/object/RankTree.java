@@ -140,7 +140,12 @@ final class RankTree {
 
   /** The row at {@code place} has been removed. */
   void removed(StorageBatch batch, Bytes place) {
-    RankBranch root = remove(batch, branch(batch, ROOT), place);
+    removed(batch, List.of(place));
+  }
+
+  /** Leaves the tree as single removals would, but descends once for each run in one branch. */
+  void removed(StorageBatch batch, List<Bytes> places) {
+    RankBranch root = remove(batch, branch(batch, ROOT), places);
     while (root.level() > 1 && root.parts().size() == 1) {
       long only = root.parts().get(0).branch();
       root = branch(batch, only);
@@ -154,18 +159,31 @@ final class RankTree {
     }
   }
 
-  private RankBranch remove(StorageBatch batch, RankBranch branch, Bytes place) {
-    int at = branch.find(place);
-    if (branch.level() > 1) {
-      long number = branch.parts().get(at).branch();
-      RankBranch below = remove(batch, branch(batch, number), place);
-      if (below.parts().isEmpty()) {
-        buffer.delete(batch, key(number));
-      } else {
-        put(batch, number, below);
+  private RankBranch remove(StorageBatch batch, RankBranch old, List<Bytes> places) {
+    RankBranch branch = old;
+    int from = 0;
+    while (from < places.size()) {
+      int at = branch.find(places.get(from));
+      int to = from + 1;
+      if (branch.level() > 1) {
+        while (to < places.size() && branch.find(places.get(to)) == at) {
+          to++;
+        }
+        removeBelow(batch, branch.parts().get(at).branch(), places.subList(from, to));
       }
+      branch = branch.plus(at, from - to).joined(at);
+      from = to;
     }
-    return branch.plus(at, -1).joined(at);
+    return branch;
+  }
+
+  private void removeBelow(StorageBatch batch, long number, List<Bytes> places) {
+    RankBranch below = remove(batch, branch(batch, number), places);
+    if (below.parts().isEmpty()) {
+      buffer.delete(batch, key(number));
+    } else {
+      put(batch, number, below);
+    }
   }
 
   /** The number of rows below {@code place}. */

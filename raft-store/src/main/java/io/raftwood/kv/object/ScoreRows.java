@@ -10,6 +10,7 @@ import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,15 +52,19 @@ final class ScoreRows {
       return;
     }
     if (before.isPresent()) {
-      Bytes place = before.get().concat(member);
-      batch.delete(prefix.concat(place));
-      ranks.removed(batch, place);
+      remove(batch, List.of(before.get().concat(member)));
     }
     if (next.isPresent()) {
       Bytes place = next.get().concat(member);
       batch.put(prefix.concat(place), Bytes.EMPTY);
       ranks.inserted(batch, place);
     }
+  }
+
+  /** Removes the rows at {@code places}. */
+  void remove(StorageBatch batch, List<Bytes> places) {
+    places.forEach(place -> batch.delete(prefix.concat(place)));
+    ranks.removed(batch, places);
   }
 
   RankTree ranks() {

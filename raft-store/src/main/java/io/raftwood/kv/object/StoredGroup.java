@@ -65,12 +65,15 @@ public final class StoredGroup extends ConsumerGroup {
   /** Makes {@code id} pending no longer; returns whether it was. */
   public boolean acknowledge(StreamId id) {
     Optional<Pending> old = findPending(id);
-    if (old.isPresent()) {
-      release(old.get());
-      pending = pending.remove(batch, id);
-      store();
-    }
+    old.ifPresent(this::removePending);
     return old.isPresent();
+  }
+
+  /** Like {@link #acknowledge}, for an entry that has just been read. */
+  public void removePending(Pending entry) {
+    release(entry);
+    pending = pending.remove(batch, entry.id());
+    store();
   }
 
   private void release(Pending entry) {

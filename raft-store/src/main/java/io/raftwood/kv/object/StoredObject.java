@@ -38,7 +38,6 @@ public final class StoredObject {
   private final ApplyContext context;
   private final StorageBatch batch;
   private final Bytes name;
-  private final Bytes head;
   private final BranchBuffer branches;
   private final StoredHash hash;
 
@@ -53,17 +52,20 @@ public final class StoredObject {
 
   /** The object {@code name} as it is for the command of {@code context}. */
   public StoredObject(ApplyContext context, Bytes name) {
+    this(context, name, hasAny(context) ? Heads.find(context.batch(), name) : Optional.empty());
+  }
+
+  private StoredObject(ApplyContext context, Bytes name, Optional<ObjectRow> stored) {
     this.context = context;
     this.batch = context.batch();
     this.name = name;
-    this.head = ObjectKeys.head(name);
     // Below that level, all replicas must charge a transaction one branch read per member.
     this.branches =
         Feature.METERED_WORK.isEnabledAt(context.level())
             ? BranchBuffer.writeBack()
             : BranchBuffer.writeThrough();
     this.hash = new StoredHash(context, this, branches);
-    this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
+    this.stored = stored;
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
   }
 
@@ -74,9 +76,7 @@ public final class StoredObject {
 
   /** Drops any object called {@code name}, because a key of that name is being created. */
   public static void giveWay(ApplyContext context, Bytes name) {
-    if (hasAny(context)) {
-      new StoredObject(context, name).dropForGood();
-    }
+    stored(context, name).ifPresent(StoredObject::dropForGood);
   }
 
   /** The key of the row that a write to the object {@code name} replaces. */
@@ -86,9 +86,17 @@ public final class StoredObject {
 
   /** The object {@code name}, if there is one for the command of {@code context}. */
   public static Optional<StoredObject> find(ApplyContext context, Bytes name) {
-    return hasAny(context)
-        ? Optional.of(new StoredObject(context, name)).filter(object -> object.present.isPresent())
-        : Optional.empty();
+    return stored(context, name).filter(object -> object.present.isPresent());
+  }
+
+  /** The object {@code name}, expired or not. */
+  private static Optional<StoredObject> stored(ApplyContext context, Bytes name) {
+    if (!hasAny(context)) {
+      return Optional.empty();
+    }
+    Catalogue.chargeRepeat(context.batch());
+    return Heads.find(context.batch(), name)
+        .map(row -> new StoredObject(context, name, Optional.of(row)));
   }
 
   /** The object's current state; empty if absent or expired. */
@@ -181,35 +189,21 @@ public final class StoredObject {
    * Like {@link #put(Bytes, Bytes)}; a hash's field gets an expiry in the future, or 0 for none.
    */
   public boolean put(Bytes element, Bytes value, long expiryMillis) {
-    ObjectRow row = present.orElseThrow();
-    if (row.type() == ObjectType.HASH) {
-      return hash.put(element, value, expiryMillis);
-    }
-    Bytes key = ObjectKeys.element(row.number(), element);
-    Optional<Bytes> old = batch.get(key);
-    batch.put(key, row.type() == ObjectType.SET ? Bytes.EMPTY : FieldRow.encode(0, 0, value));
-    if (row.type() == ObjectType.SORTED_SET) {
-      row = ScoreBands.added(row, value.concat(element));
-      removals += old.isPresent() ? 1 : 0;
-    }
-    present = Optional.of(order(row, element, old, Optional.of(value)).plus(old.isEmpty() ? 1 : 0));
-    return old.isEmpty();
+    return present.orElseThrow().type() == ObjectType.HASH
+        ? hash.put(element, value, expiryMillis)
+        : members().put(element, value);
   }
 
   /** Removes an element of the object, which exists; returns whether there was one. */
   public boolean remove(Bytes element) {
-    ObjectRow row = present.orElseThrow();
-    if (row.type() == ObjectType.HASH) {
-      return hash.remove(element);
-    }
-    Bytes key = ObjectKeys.element(row.number(), element);
-    Optional<Bytes> old = batch.get(key);
-    if (old.isPresent()) {
-      batch.delete(key);
-      present = Optional.of(order(row, element, old, Optional.empty()).plus(-1));
-      removals++;
-    }
-    return old.isPresent();
+    return present.orElseThrow().type() == ObjectType.HASH
+        ? hash.remove(element)
+        : members().remove(element);
+  }
+
+  /** The members of the object, which exists and is a set or sorted set. */
+  public StoredMembers members() {
+    return new StoredMembers(context, this, branches);
   }
 
   /** Removes expired fields of the object, which exists, while {@code budget} lasts, and saves. */
@@ -218,17 +212,6 @@ public final class StoredObject {
     if (HashDetail.of(row).isDue(context.clockMillis())) {
       save(hash.purge(budget) ? context.revision() : row.modRevision());
     }
-  }
-
-  /** Keeps the members of a sorted set in the order of their scores; the head after that. */
-  private ObjectRow order(
-      ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
-    if (row.type() != ObjectType.SORTED_SET) {
-      return row;
-    }
-    Optional<Bytes> before = old.map(FieldRow::value);
-    new ScoreRows(row, branches).move(batch, element, before, value);
-    return before.map(score -> ScoreBands.removed(row, score.concat(element))).orElse(row);
   }
 
   /**
@@ -283,13 +266,8 @@ public final class StoredObject {
     removals = 0;
     long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
     Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
-    forgetExpiry();
-    if (next.dueMillis() != 0) {
-      batch.put(
-          RowKeys.expiry(next.dueMillis(), head),
-          next.expiryMillis() == 0 ? ObjectKeys.ONLY_FIELDS_EXPIRE : Bytes.EMPTY);
-    }
-    batch.put(head, next.encode());
+    indexExpiry(next);
+    Heads.put(batch, name, next);
     stored = Optional.of(next);
     present = stored;
   }
@@ -321,7 +299,7 @@ public final class StoredObject {
     if (stored.isPresent()) {
       Catalogues.changeObjects(context, name, -1, -stored.get().size());
       forgetExpiry();
-      batch.delete(head);
+      Heads.delete(batch, name);
       if (!stored.get().liveAt(context.clockMillis())) {
         PoppedKeys.forget(context, name);
         reportEnd(stored.get());
@@ -347,9 +325,24 @@ public final class StoredObject {
         .event(byFields ? EventName.DEL : EventName.EXPIRED, row.type().number(), name);
   }
 
+  private void indexExpiry(ObjectRow next) {
+    if (Feature.FEWER_LOOKUPS.isEnabledAt(context.level())
+        && stored.isPresent()
+        && stored.get().expiryMillis() == next.expiryMillis()
+        && stored.get().dueMillis() == next.dueMillis()) {
+      return;
+    }
+    forgetExpiry();
+    if (next.dueMillis() != 0) {
+      batch.put(
+          RowKeys.expiry(next.dueMillis(), row(name)),
+          next.expiryMillis() == 0 ? ObjectKeys.ONLY_FIELDS_EXPIRE : Bytes.EMPTY);
+    }
+  }
+
   private void forgetExpiry() {
     if (stored.isPresent() && stored.get().dueMillis() != 0) {
-      batch.delete(RowKeys.expiry(stored.get().dueMillis(), head));
+      batch.delete(RowKeys.expiry(stored.get().dueMillis(), row(name)));
     }
   }
 

@@ -7,6 +7,7 @@ import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.StreamPart.Counters;
 import io.raftwood.kv.StreamPart.Entry;
 import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
@@ -29,6 +30,11 @@ public final class StoredStream extends FoundStream {
 
   public StoredObject head() {
     return stored;
+  }
+
+  @Override
+  boolean readsOpenEnded() {
+    return Feature.FEWER_LOOKUPS.isEnabledAt(context.level());
   }
 
   /** Adds an entry whose ID is after the last one. */
@@ -55,7 +61,7 @@ public final class StoredStream extends FoundStream {
     if (--length == 0) {
       firstId = StreamId.MIN;
     } else if (id.equals(firstId)) {
-      ids(id.next().orElseThrow(), StreamId.MAX, false, this::beginAt);
+      idsAfter(id, 1, this::beginAt);
     }
     StreamId deleted = counters.maxDeletedId().max(id);
     count(new Counters(counters.lastId(), deleted, counters.entriesAdded()));

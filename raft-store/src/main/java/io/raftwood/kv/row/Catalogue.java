@@ -8,6 +8,7 @@ import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.machine.RowMemo;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -35,6 +36,13 @@ public final class Catalogue {
   public static final KeyRange TABLES =
       KeyRange.of(tableKey(Bytes.EMPTY), Bytes.of(Keyspace.CATALOGUE.tag(), SLOT + 1));
 
+  private static final RowMemo<Sums> MEMO = new RowMemo<>();
+
+  /** The row of totals. */
+  private record Sums(KvStats keys, KvStats hashes, Objects objects) {
+    static final Sums NONE = new Sums(KvStats.ZERO, KvStats.ZERO, Objects.NONE);
+  }
+
   private Catalogue() {}
 
   public static Optional<TableStats> table(StorageView view, Bytes table) {
@@ -60,12 +68,8 @@ public final class Catalogue {
 
   /** The statistics of the whole group. */
   public static KvResult.Totals totals(StorageView view) {
-    Optional<Bytes> row = view.get(TOTALS_KEY);
-    if (row.isEmpty()) {
-      return new KvResult.Totals(KvStats.ZERO, KvStats.ZERO);
-    }
-    ByteReader reader = totalsReader(row.get());
-    return new KvResult.Totals(readFigures(reader), readFigures(reader));
+    Sums sums = sums(view);
+    return new KvResult.Totals(sums.keys(), sums.hashes());
   }
 
   /**
@@ -78,29 +82,42 @@ public final class Catalogue {
 
   /** The objects of the whole group, expired ones until they are purged. */
   public static Objects objects(StorageView view) {
-    Optional<Bytes> row = view.get(TOTALS_KEY).filter(totals -> totals.length() > TOTALS_BYTES);
-    if (row.isEmpty()) {
-      return Objects.NONE;
-    }
-    ByteReader reader = totalsReader(row.get());
-    reader.raw(2 * FIGURES_BYTES);
-    return new Objects(reader.u64(), reader.u64());
+    return sums(view).objects();
   }
 
   /** Adds to the counts of objects and elements. */
   public static void changeObjects(StorageBatch batch, long objects, long elements) {
-    Objects old = objects(batch);
-    KvResult.Totals totals = totals(batch);
-    writeTotals(
-        batch,
-        totals.keys(),
-        totals.hashes(),
-        new Objects(old.count() + objects, old.elements() + elements));
+    Sums old = sums(batch);
+    chargeRepeat(batch);
+    Objects next =
+        new Objects(old.objects().count() + objects, old.objects().elements() + elements);
+    writeTotals(batch, old.keys(), old.hashes(), next);
   }
 
-  private static ByteReader totalsReader(Bytes row) {
+  /** Stands where earlier releases read the totals a second time. */
+  public static void chargeRepeat(StorageView view) {
+    if (RowMemo.chargesRepeats(view)) {
+      view.get(TOTALS_KEY);
+    }
+  }
+
+  private static Sums sums(StorageView view) {
+    return MEMO.recall(view, TOTALS_KEY).orElseGet(() -> readSums(view));
+  }
+
+  private static Sums readSums(StorageView view) {
+    Optional<Bytes> row = view.get(TOTALS_KEY);
+    Sums sums = row.map(Catalogue::decodeSums).orElse(Sums.NONE);
+    return MEMO.note(view, TOTALS_KEY, sums, row.orElse(Bytes.EMPTY).length());
+  }
+
+  private static Sums decodeSums(Bytes row) {
     boolean longer = row.length() > TOTALS_BYTES;
-    return reader(row, longer ? TOTALS_BYTES + OBJECTS_BYTES : TOTALS_BYTES);
+    ByteReader reader = reader(row, longer ? TOTALS_BYTES + OBJECTS_BYTES : TOTALS_BYTES);
+    return new Sums(
+        readFigures(reader),
+        readFigures(reader),
+        longer ? new Objects(reader.u64(), reader.u64()) : Objects.NONE);
   }
 
   /** Number of records of all kinds and of elements of objects; reads all rows of tables. */
@@ -145,6 +162,7 @@ public final class Catalogue {
       KvResult.Totals totals = totals(from);
       writeTotals(to, totals.keys(), totals.hashes(), objects(from));
       from.delete(TOTALS_KEY);
+      MEMO.note(from, TOTALS_KEY, Sums.NONE, 0);
     }
   }
 
@@ -158,13 +176,15 @@ public final class Catalogue {
   /** Adds {@code change} to the totals in {@code batch} and to the table in {@code tables}. */
   static void change(StorageBatch batch, StorageBatch tables, RecordId id, KvStats change) {
     if (id.kind() == RecordKind.KEY) {
-      KvResult.Totals old = totals(batch);
-      writeTotals(batch, old.keys().plus(change), old.hashes(), objects(batch));
+      Sums old = sums(batch);
+      chargeRepeat(batch);
+      writeTotals(batch, old.keys().plus(change), old.hashes(), old.objects());
       return;
     }
     if (id.kind() == RecordKind.HASH_FIELD) {
-      KvResult.Totals old = totals(batch);
-      writeTotals(batch, old.keys(), old.hashes().plus(change), objects(batch));
+      Sums old = sums(batch);
+      chargeRepeat(batch);
+      writeTotals(batch, old.keys(), old.hashes().plus(change), old.objects());
     }
     changeTable(tables, id, change);
     if (change.count() != 0) {
@@ -229,7 +249,10 @@ public final class Catalogue {
     if (objects.count() > 0) {
       row.u64(objects.count()).u64(objects.elements());
     }
-    batch.put(TOTALS_KEY, row.toBytes());
+    Bytes encoded = row.toBytes();
+    batch.put(TOTALS_KEY, encoded);
+    Sums sums = new Sums(keys, hashes, objects.count() > 0 ? objects : Objects.NONE);
+    MEMO.note(batch, TOTALS_KEY, sums, encoded.length());
   }
 
   private static ByteWriter writeFigures(ByteWriter writer, KvStats figures) {

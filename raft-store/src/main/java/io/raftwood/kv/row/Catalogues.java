@@ -5,9 +5,11 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.storage.KeyRange;
@@ -98,7 +100,12 @@ public final class Catalogues {
   /** Adds to the counts of objects and elements, for the object {@code name}. */
   public static void changeObjects(ApplyContext context, Bytes name, long objects, long elements) {
     Ownership ownership = context.ownership();
-    if (ownership.isForeign(name)) {
+    boolean needless =
+        objects == 0
+            && elements == 0
+            && Feature.FEWER_LOOKUPS.isEnabledAt(context.level())
+            && !MeteredBatch.chargesWrites(context.batch());
+    if (needless || ownership.isForeign(name)) {
       return;
     }
     Catalogue.changeObjects(context.batch(), objects, elements);

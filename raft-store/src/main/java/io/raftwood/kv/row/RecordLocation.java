@@ -2,8 +2,11 @@ package io.raftwood.kv.row;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import io.raftwood.level.Feature;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowMemo;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
@@ -20,7 +23,24 @@ public final class RecordLocation {
   /** A value of up to so many bytes costs about as much to read as its summary would. */
   public static final int SHORT_VALUE_BYTES = 4096;
 
+  /**
+   * Keys that are absent, or stored by name. It keeps no value that is long enough for a summary.
+   */
+  private static final RowMemo<Optional<RecordRow>> KEYS = new RowMemo<>();
+
   private RecordLocation() {}
+
+  /** What the command or transaction has last {@linkplain #note noted} of a key. */
+  static Optional<Optional<RecordRow>> recall(StorageView view, RecordId id) {
+    return id.kind() == RecordKind.KEY ? KEYS.recall(view, id.name()) : Optional.empty();
+  }
+
+  /** Notes that the record is absent, or stored by name; returns {@code row}. */
+  static Optional<RecordRow> note(StorageView view, RecordId id, Optional<RecordRow> row) {
+    return id.kind() == RecordKind.KEY
+        ? KEYS.note(view, id.name(), row, row.isPresent() ? row.get().valueLength() : 0)
+        : row;
+  }
 
   /** Whether a row only points to a record that is stored by name. */
   public static boolean isPointer(Bytes row) {
@@ -37,8 +57,14 @@ public final class RecordLocation {
   /** Like {@link #find}, but a large value may be missing. */
   public static Optional<RecordRow> findWithoutValue(QueryContext context, RecordId id) {
     return Feature.RECORD_SUMMARIES.isEnabledAt(context.level())
-        ? context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row))
+        ? recall(context.view(), id).orElseGet(() -> findBySlot(context.view(), id))
         : find(context, id);
+  }
+
+  private static Optional<RecordRow> findBySlot(StorageView view, RecordId id) {
+    Optional<Bytes> bySlot = view.get(RowKeys.record(id));
+    Optional<RecordRow> found = bySlot.map(row -> withoutValue(view, id, row));
+    return bySlot.isEmpty() || isPointer(bySlot.get()) ? note(view, id, found) : found;
   }
 
   /** Like {@link #of}, but a large value may be missing. */
@@ -61,15 +87,22 @@ public final class RecordLocation {
 
   /** The record {@code id}, expired or not. */
   public static Optional<RecordRow> find(QueryContext context, RecordId id) {
+    return recall(context.view(), id).orElseGet(() -> findByName(context, id));
+  }
+
+  private static Optional<RecordRow> findByName(QueryContext context, RecordId id) {
     StorageView view = context.view();
     Bytes byName = isByName(context.level()) ? RowKeys.named(id) : RowKeys.record(id);
     Optional<RecordRow> found = row(view, byName);
     if (found.isPresent()) {
-      return found;
+      return note(view, id, found);
     }
     Bytes bySlot = RowKeys.record(id);
-    Optional<Bytes> old = byName.equals(bySlot) ? Optional.empty() : view.get(bySlot);
-    return old.filter(row -> !isPointer(row)).map(RecordRow::new);
+    // The move's row is always cached, the row by slot seldom. But apply is charged for the latter.
+    boolean elsewhere =
+        !byName.equals(bySlot) && (view instanceof MeteredBatch || RecordMove.isInProgress(view));
+    Optional<RecordRow> old = elsewhere ? row(view, bySlot) : Optional.empty();
+    return old.isPresent() ? old : note(view, id, old);
   }
 
   /**

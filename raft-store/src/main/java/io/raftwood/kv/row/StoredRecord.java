@@ -56,16 +56,25 @@ public final class StoredRecord {
     this.id = id;
     this.rowKey = RowKeys.record(id);
     this.place = RecordLocation.isByName(context.level()) ? RowKeys.named(id) : rowKey;
+    Optional<Optional<RecordRow>> known = RecordLocation.recall(batch, id);
+    if (known.isPresent()) {
+      this.row = known.get();
+      this.inPlace = row.isPresent();
+      return;
+    }
     if (bySummary) {
       Optional<Bytes> bySlot = batch.get(rowKey);
       this.inPlace = bySlot.filter(RecordLocation::isPointer).isPresent();
       this.row = bySlot.map(found -> RecordLocation.withoutValue(batch, id, found));
-      return;
+    } else {
+      Optional<RecordRow> placed = RecordLocation.row(batch, place);
+      this.inPlace = placed.isPresent();
+      boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isInProgress(batch);
+      this.row = elsewhere ? RecordLocation.row(batch, rowKey) : placed;
     }
-    Optional<RecordRow> placed = RecordLocation.row(batch, place);
-    this.inPlace = placed.isPresent();
-    boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isInProgress(batch);
-    this.row = elsewhere ? RecordLocation.row(batch, rowKey) : placed;
+    if (inPlace || row.isEmpty()) {
+      RecordLocation.note(batch, id, row);
+    }
   }
 
   /** The row unless it has expired at {@code clockMillis}. */
@@ -89,6 +98,10 @@ public final class StoredRecord {
    * @param newKey is given the name if this creates a key, to remove whatever else has that name
    */
   public void write(RecordRow next, BiConsumer<ApplyContext, Bytes> newKey) {
+    boolean indexed =
+        row.isPresent()
+            && row.get().expiryMillis() == next.expiryMillis()
+            && Feature.FEWER_LOOKUPS.isEnabledAt(context.level());
     if (row.isEmpty()) {
       Catalogues.change(context, id, Catalogue.figures(id, next));
       if (id.kind() == RecordKind.KEY) {
@@ -97,16 +110,19 @@ public final class StoredRecord {
     } else {
       Catalogues.change(
           context, id, Catalogue.figures(id, next).minus(Catalogue.figures(id, row.get())));
-      forgetExpiry(row.get());
+      if (!indexed) {
+        forgetExpiry(row.get());
+      }
       if (!row.get().liveAt(context.clockMillis())) {
         reportRemoved(row.get());
       }
     }
     reportWritten(next);
-    if (next.expiryMillis() != 0) {
+    if (next.expiryMillis() != 0 && !indexed) {
       batch.put(RowKeys.expiry(next.expiryMillis(), rowKey), Bytes.EMPTY);
     }
     batch.put(place, next.encoded());
+    RecordLocation.note(batch, id, Optional.of(next));
     if (!place.equals(rowKey)) {
       writePointer(next);
     }
@@ -146,6 +162,7 @@ public final class StoredRecord {
     forgetExpiry(stored);
     reportRemoved(stored);
     batch.delete(rowKey);
+    RecordLocation.note(batch, id, Optional.empty());
     if (inPlace && !place.equals(rowKey)) {
       batch.delete(place);
     }

@@ -1,6 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.Feature;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
@@ -24,6 +25,11 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   /** Whether the reader copies the values that it gets. */
   private final boolean copies;
 
+  private final Optional<RowMemo.Entries> memo;
+
+  /** All prefixes that this batch is {@link #within}. */
+  private final Bytes prefix;
+
   /** The usage of a transaction's own changes, and how much of it has been charged. */
   private static final class Own {
     static final Own NONE = new Own(new OverlayUsage(), false);
@@ -38,32 +44,67 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     }
   }
 
-  private MeteredBatch(StorageBatch batch, WorkAccount account, Own own, boolean copies) {
+  private MeteredBatch(StorageBatch batch, WorkAccount account, Own own, boolean memoizes) {
     super(batch, account);
     this.batch = batch;
     this.own = own;
+    this.copies = true;
+    this.memo = memoizes ? Optional.of(new RowMemo.Entries()) : Optional.empty();
+    this.prefix = Bytes.EMPTY;
+  }
+
+  private MeteredBatch(MeteredBatch parent, StorageBatch batch, Bytes prefix, boolean copies) {
+    super(batch, parent.account());
+    this.batch = batch;
+    this.own = parent.own;
     this.copies = copies;
+    this.memo = parent.memo;
+    this.prefix = prefix;
   }
 
   /** For one command. Which rows {@code batch} holds in memory differs between replicas. */
   public static MeteredBatch ofCommand(StorageBatch batch, WorkAccount account) {
-    return new MeteredBatch(batch, account, Own.NONE, true);
+    return new MeteredBatch(batch, account, Own.NONE, false);
+  }
+
+  /** The same with a {@link RowMemo}, so nothing else may change {@code batch} meanwhile. */
+  public static MeteredBatch ofCommand(StorageBatch batch, WorkAccount account, int level) {
+    return new MeteredBatch(batch, account, Own.NONE, Feature.FEWER_LOOKUPS.isEnabledAt(level));
   }
 
   /** For a transaction, which also pays for stepping over rows that it has removed itself. */
   public static MeteredBatch ofTransaction(OverlayBatch own, WorkAccount account, int level) {
     return new MeteredBatch(
-        own, account, new Own(own.usage(), LevelLimits.of(level).chargesOnce()), true);
+        own,
+        account,
+        new Own(own.usage(), LevelLimits.of(level).chargesOnce()),
+        Feature.FEWER_LOOKUPS.isEnabledAt(level));
+  }
+
+  /**
+   * Whether {@code batch} charges for writes. A written row stays cheap to read there, so to skip
+   * even a write that changes nothing could raise the price of what follows.
+   */
+  public static boolean chargesWrites(StorageBatch batch) {
+    return batch instanceof MeteredBatch metered && metered.own.chargesOnce;
   }
 
   @Override
-  public StorageBatch within(Bytes prefix) {
-    return new MeteredBatch(batch.within(prefix), account(), own, copies);
+  public StorageBatch within(Bytes next) {
+    return new MeteredBatch(this, batch.within(next), prefix.concat(next), copies);
   }
 
   /** This batch for a reader that does not copy whole values, or charges for that itself. */
   public MeteredBatch inPlace() {
-    return new MeteredBatch(batch, account(), own, false);
+    return new MeteredBatch(this, batch, prefix, false);
+  }
+
+  Optional<RowMemo.Entries> memo() {
+    return memo;
+  }
+
+  Bytes prefix() {
+    return prefix;
   }
 
   @Override
@@ -72,14 +113,18 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     Optional<Bytes> found = batch.get(key);
     int length = found.isPresent() ? found.get().length() : 0;
     if (own.chargesOnce && own.usage.cacheHits() > hits) {
-      long copied = copies ? length : 0;
-      account().cachedRow(key.length(), length);
-      account().copied(copied);
-      MemoryMeter.use(2 * (key.length() + copied));
+      chargeCached(key.length(), length);
     } else {
       charge(key.length(), length);
     }
     return found;
+  }
+
+  void chargeCached(int keyBytes, int valueBytes) {
+    long copied = copies ? valueBytes : 0;
+    account().cachedRow(keyBytes, valueBytes);
+    account().copied(copied);
+    MemoryMeter.use(2 * (keyBytes + copied));
   }
 
   @Override
@@ -133,6 +178,7 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     Runnable rollBack = batch.savepoint();
     return () -> {
       rollBack.run();
+      memo.ifPresent(RowMemo.Entries::clear);
       chargeMemory();
     };
   }

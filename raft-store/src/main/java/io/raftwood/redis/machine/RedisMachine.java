@@ -139,7 +139,8 @@ public final class RedisMachine implements TransactionalMachine {
             : WorkAccount.legacy(Long.MAX_VALUE);
     Runnable undo = context.savepoint();
     try {
-      return write.apply(context.with(MeteredBatch.ofCommand(context.batch(), account)));
+      return write.apply(
+          context.with(MeteredBatch.ofCommand(context.batch(), account, context.level())));
     } catch (WorkAccount.ExceededException e) {
       undo.run();
       return LimitErrors.WORK;

@@ -30,12 +30,16 @@ final class ApplyView implements StorageView {
   /** No command is charged for extending a window, which may end at a large value. */
   private static final int EXTENSIONS_PER_COMMIT = 8;
 
+  /** After so many lookups of marks in the tablet, one scan of them all is cheaper. */
+  static final int MARK_LOOKUPS_PER_SCAN = 256;
+
   private final StorageView tablet;
   private final ReadAhead ahead;
   private final Caches caches;
   private long owner;
   private long commits;
   private long extensions;
+  private long markLookups;
 
   /** There are windows only while this is positive. */
   private int changesLeft;
@@ -75,7 +79,32 @@ final class ApplyView implements StorageView {
       return scriptRow(key);
     }
     Window window = windowWith(key);
-    return window == null ? ahead.get(key) : window.get(key);
+    if (window != null) {
+      return window.get(key);
+    }
+    KeySections.marks(key).ifPresent(this::missedMark);
+    return ahead.get(key);
+  }
+
+  /**
+   * Every deletion of a key looks for its mark, and hardly a key has one. While the marks do not
+   * fit a window, the attempts back off exponentially.
+   */
+  private void missedMark(Bytes prefix) {
+    if (++markLookups < MARK_LOOKUPS_PER_SCAN || Long.bitCount(markLookups) > 1) {
+      return;
+    }
+    Window window = new Window(KeyRange.prefix(prefix));
+    try (StorageCursor marks = tablet.scan(window.range())) {
+      while (marks.next()) {
+        if (!window.change(marks.key(), Optional.of(marks.value()))) {
+          return;
+        }
+      }
+    }
+    markLookups = 0;
+    changesLeft = IDLE_CHANGES_MAX;
+    keep(prefix, window);
   }
 
   private Optional<Bytes> scriptRow(Bytes key) {
@@ -93,7 +122,7 @@ final class ApplyView implements StorageView {
 
   /** The window whose range has {@code key}, or null. */
   private Window windowWith(Bytes key) {
-    Optional<Bytes> object = changesLeft > 0 ? KeySections.object(key) : Optional.empty();
+    Optional<Bytes> object = changesLeft > 0 ? KeySections.windowed(key) : Optional.empty();
     Window window = object.isPresent() ? caches.windows().get(owner, object.get()) : null;
     return window != null && window.range().contains(key) ? window : null;
   }
@@ -183,10 +212,11 @@ final class ApplyView implements StorageView {
     if (window == null) {
       return;
     }
-    Bytes object = KeySections.object(key).orElseThrow();
+    Bytes object = KeySections.windowed(key).orElseThrow();
     int before = window.bytes();
     boolean fits = window.change(key, value);
-    if (!fits || window.size() == 0 && window.range().from().equals(object)) {
+    boolean emptied = window.size() == 0 && window.range().from().equals(object);
+    if (!fits || emptied && KeySections.marks(key).isEmpty()) {
       caches.windows().remove(owner, object);
     } else if (window.bytes() != before) {
       keep(object, window);

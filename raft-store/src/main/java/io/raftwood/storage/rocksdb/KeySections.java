@@ -38,6 +38,22 @@ final class KeySections {
     return object(range.from()).filter(prefix -> KeyRange.prefix(prefix).encloses(range));
   }
 
+  /** The prefix of a database's marks of keys with receipts; empty for other rows. */
+  static Optional<Bytes> marks(Bytes key) {
+    int at = keyspaceAt(key);
+    return isTag(key, at, Keyspace.RECEIPT)
+            && at + 1 < key.length()
+            && key.at(at + 1) == Keyspace.RECEIPT_MARKS
+        ? Optional.of(key.slice(0, at + 2))
+        : Optional.empty();
+  }
+
+  /** The prefix of the rows that share a {@link Window} with this one, if they can have one. */
+  static Optional<Bytes> windowed(Bytes key) {
+    Optional<Bytes> object = object(key);
+    return object.isPresent() ? object : marks(key);
+  }
+
   static boolean isOfScripts(Bytes key) {
     return isTag(key, 0, Keyspace.SCRIPT);
   }

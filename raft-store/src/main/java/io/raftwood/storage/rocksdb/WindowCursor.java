@@ -25,6 +25,9 @@ final class WindowCursor implements StorageCursor {
   /** Null unless the scan begins in it. */
   private final Window window;
 
+  /** Whether it begins in a window, or the last window's rows have all been taken. */
+  private final boolean ofQueue;
+
   /** The indexes of the window's rows in the range. */
   private final int from;
 
@@ -59,6 +62,7 @@ final class WindowCursor implements StorageCursor {
     this.backward = backward;
     this.keeper = keeper;
     window = known != null && beginsIn(known.range()) ? known : null;
+    ofQueue = window != null || known != null && known.size() == 0;
     from = window == null ? 0 : window.rank(range.from());
     to = window == null ? 0 : window.rank(range.to().orElseThrow());
   }
@@ -144,7 +148,7 @@ final class WindowCursor implements StorageCursor {
   public void close() {
     CacheCounter.WINDOW.count(stored == null);
     try (StorageCursor closing = stored) {
-      boolean ahead = window != null && recorded != null && keeper.allowsReadAhead().getAsBoolean();
+      boolean ahead = ofQueue && recorded != null && keeper.allowsReadAhead().getAsBoolean();
       for (int left = ahead ? READ_AHEAD : 0; left > 0 && recorded != null; left--) {
         nextStored();
       }

@@ -12,6 +12,7 @@ import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
+import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -154,6 +155,41 @@ class RankTreeTest {
 
     assertThat(changes(all, BranchBuffer.writeBack()))
         .isEqualTo(changes(all, BranchBuffer.writeThrough()));
+  }
+
+  @Test
+  void aRunLeavesTheRowsThatSingleRemovalsDo() {
+    insert(numbered("x".repeat(1000), 5_000));
+    assertThat(levels()).isGreaterThan(2);
+    while (!places.isEmpty()) {
+      List<Bytes> run =
+          new ArrayList<>(
+              places.stream()
+                  .skip(random.nextInt(places.size()))
+                  .limit(1 + random.nextInt(1500))
+                  .toList());
+      if (random.nextBoolean()) {
+        Collections.reverse(run);
+      }
+      OverlayBatch together = new OverlayBatch(tablet);
+      tree.removed(together, run);
+      buffer.flush(together);
+      Map<Bytes, Bytes> counts = branchRows(together);
+
+      remove(run);
+
+      assertThat(counts).isEqualTo(branchRows(tablet));
+    }
+  }
+
+  private static Map<Bytes, Bytes> branchRows(StorageView view) {
+    Map<Bytes, Bytes> rows = new HashMap<>();
+    try (StorageCursor cursor = view.scan(KeyRange.prefix(BRANCHES))) {
+      while (cursor.next()) {
+        rows.put(cursor.key(), cursor.value());
+      }
+    }
+    return rows;
   }
 
   /** What it changes to add all, and to remove most of them again. */

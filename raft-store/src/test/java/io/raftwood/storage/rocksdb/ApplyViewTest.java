@@ -193,6 +193,29 @@ class ApplyViewTest {
     assertThat(view.get(key(1, 0))).isEmpty();
   }
 
+  private static Bytes mark(int name) {
+    return Bytes.of(Keyspace.DATABASE.tag(), 9, Keyspace.RECEIPT.tag(), Keyspace.RECEIPT_MARKS)
+        .concat(Bytes.utf8("key" + name));
+  }
+
+  @Test
+  void marksAreFoundWithoutTheTabletWhileTheyAreFew() {
+    commit(batch -> batch.put(mark(0), VALUE));
+    IntStream.range(0, ApplyView.MARK_LOOKUPS_PER_SCAN).forEach(i -> view.get(mark(i)));
+    reads = 0;
+
+    assertThat(view.get(mark(0))).contains(VALUE);
+    commit(batch -> batch.delete(mark(0)));
+    assertThat(view.get(mark(0))).isEmpty();
+    commit(batch -> batch.put(mark(1), VALUE));
+    assertThat(view.get(mark(1))).contains(VALUE);
+    assertThat(reads).isZero();
+
+    commit(batch -> IntStream.range(0, 5000).forEach(i -> batch.put(mark(i), VALUE)));
+    IntStream.range(0, 5000).forEach(i -> assertThat(view.get(mark(i))).contains(VALUE));
+    assertThat(reads - 5000).as("scans").isEqualTo(5);
+  }
+
   @Test
   void aScriptIsReadOnceUntilItIsRemoved() {
     Bytes key = Bytes.of(Keyspace.SCRIPT.tag(), 1);

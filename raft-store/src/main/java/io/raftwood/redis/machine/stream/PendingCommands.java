@@ -11,6 +11,7 @@ import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.StoredGroup;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
@@ -48,7 +49,11 @@ public final class PendingCommands {
       Optional<Pending> entry = group.get().findPending(id);
       if (entry.isPresent()) {
         Streams.chargePending(context, 1, entry.get().consumer());
-        group.get().acknowledge(id);
+        if (Feature.FEWER_LOOKUPS.isEnabledAt(context.level())) {
+          group.get().removePending(entry.get());
+        } else {
+          group.get().acknowledge(id);
+        }
         acknowledged++;
       }
     }

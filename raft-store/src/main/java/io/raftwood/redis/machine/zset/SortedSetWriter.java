@@ -90,7 +90,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   private static boolean write(StoredObject set, Bytes member, Optional<Double> old, double score) {
     boolean changes = old.isEmpty() || old.get() != score;
     if (changes) {
-      set.put(member, ScoreValue.of(score));
+      set.members().setScore(member, old, score);
     }
     return changes;
   }
@@ -183,7 +183,9 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   }
 
   private static void remove(StoredObject set, List<Scored> members, EventName event) {
-    members.forEach(one -> set.remove(one.member()));
+    set.members()
+        .removeAt(
+            members.stream().map(one -> ScoreValue.of(one.score()).concat(one.member())).toList());
     set.save(event);
   }
 

@@ -1,0 +1,36 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.machine.RowMemo;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/** Reads and writes the heads of objects, so that a transaction decodes each once. */
+final class Heads {
+  private static final RowMemo<Optional<ObjectRow>> MEMO = new RowMemo<>();
+
+  private Heads() {}
+
+  /** The object called {@code name}, expired or not. */
+  static Optional<ObjectRow> find(StorageView view, Bytes name) {
+    return MEMO.recall(view, name).orElseGet(() -> read(view, name));
+  }
+
+  private static Optional<ObjectRow> read(StorageView view, Bytes name) {
+    Optional<Bytes> row = view.get(ObjectKeys.head(name));
+    return MEMO.note(view, name, row.map(ObjectRow::decode), row.orElse(Bytes.EMPTY).length());
+  }
+
+  static void put(StorageBatch batch, Bytes name, ObjectRow head) {
+    Bytes row = head.encode();
+    batch.put(ObjectKeys.head(name), row);
+    MEMO.note(batch, name, Optional.of(head), row.length());
+  }
+
+  static void delete(StorageBatch batch, Bytes name) {
+    batch.delete(ObjectKeys.head(name));
+    MEMO.note(batch, name, Optional.empty(), 0);
+  }
+}
