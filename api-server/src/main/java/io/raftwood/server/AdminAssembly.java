@@ -1,6 +1,7 @@
 package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
@@ -25,6 +26,9 @@ import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskMetrics;
 import io.raftwood.server.disk.ReadPoolMetrics;
 import io.raftwood.server.disk.StorageMetrics;
+import io.raftwood.server.eviction.LimitMetrics;
+import io.raftwood.server.eviction.LimitRequests;
+import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.member.FirstUser;
 import io.raftwood.server.member.NodeMembership;
@@ -42,7 +46,11 @@ import java.util.function.Supplier;
 
 /** Assembles what operators see of a node: its {@link NodeAdmin}, readiness and metrics. */
 record AdminAssembly(
-    ServerConfig config, NodeReplication node, RequestRouter router, GuardClient guard) {
+    ServerConfig config,
+    NodeReplication node,
+    RequestRouter router,
+    GuardClient guard,
+    NodeEviction eviction) {
   NodeAdmin admin(ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms) {
     String self = config.node().name();
     NodeMembership membership = node.membership;
@@ -70,6 +78,7 @@ record AdminAssembly(
     PrometheusRegistry registry = node.registry;
     ReplicaHost replicas = node.replicas;
     new ReplicaMetrics(replicas).register(registry);
+    new LimitMetrics(eviction).register(registry);
     new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);
     new DurationMetrics(replicas).register(registry);
     new StorageMetrics(node.tablets.disk()).register(registry);
@@ -86,15 +95,18 @@ record AdminAssembly(
         new NodeHistory(
             controls.node(), node.runtime, node.cluster, node.board, node.replicas, node.registry);
     membership.alsoTick(history::tick);
-    return new NodeAdmin.Operations(
-        membership.changes(),
+    GrowthAdmin growth =
         membership.growth(
             router,
             node.levels::level,
             guard,
             node.disk::spareBytes,
             node.longQueries,
-            node.registry),
+            node.registry);
+    return new NodeAdmin.Operations(
+        membership.changes(),
+        growth,
+        new LimitRequests(eviction, growth::census, router, node.longQueries),
         new SnapshotRequests(node.cluster, node.runtime.transport()),
         controls,
         new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),

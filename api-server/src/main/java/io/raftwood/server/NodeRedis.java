@@ -8,6 +8,7 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.ServerConfig;
@@ -44,15 +45,19 @@ final class NodeRedis {
   private final RedisEndpoint endpoint;
   private final NodeFailover failover;
   private final SentinelPort sentinel;
+  private final LimitGate limits;
+
+  /** How requests reach the groups, and their events come back. */
+  record DataPath(LimitGate limits, RequestRouter router, EventFeed events) {}
 
   NodeRedis(
       ServerConfig config,
       Optional<TlsIdentity> identity,
       NodeReplication node,
-      RequestRouter router,
-      EventFeed events,
+      DataPath data,
       HttpEndpoint http,
       NodeFailover failover) {
+    this.limits = data.limits();
     this.failover = failover;
     sentinel = new SentinelPort(failover.election, config.redis().masterName());
     this.node = node;
@@ -61,7 +66,7 @@ final class NodeRedis {
             config.redis(),
             ConfigTranslation.redis(config, identity),
             http.shared(),
-            host(router, events),
+            host(data.router(), data.events()),
             view(),
             node.registry);
     blocking = service.blocking();
@@ -111,7 +116,8 @@ final class NodeRedis {
                 .filter(name -> !failover.election.isStopping(name))
                 .collect(Collectors.toSet()),
         node.machines.expired(),
-        node.levels::likelyLevel);
+        node.levels::likelyLevel,
+        limits);
   }
 
   private void registerMetrics() {

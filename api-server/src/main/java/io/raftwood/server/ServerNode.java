@@ -24,6 +24,7 @@ import io.raftwood.server.cache.CacheGroupClient;
 import io.raftwood.server.cache.CacheLag;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.export.ViewService;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
@@ -73,6 +74,7 @@ public final class ServerNode implements AutoCloseable {
   private final NodeReplication node;
   private final WarmUp warmUp;
   private final GuardClient guard;
+  private final NodeEviction eviction;
   private final LeadershipHandover handover;
   private final NodeFeeds feeds;
   private final BackupViews backups;
@@ -99,7 +101,8 @@ public final class ServerNode implements AutoCloseable {
         NodeFeeds.start(
             config, node.cluster, node.board, node.runtime, node.replicas, node.longQueries);
     guard = node.guard(router);
-    AdminAssembly assembly = new AdminAssembly(config, node, router, guard);
+    eviction = new NodeEviction(config, node.cluster, node.replicas, node.runtime);
+    AdminAssembly assembly = new AdminAssembly(config, node, router, guard, eviction);
     assembly.registerMetrics(feeds);
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
@@ -112,7 +115,14 @@ public final class ServerNode implements AutoCloseable {
     failover =
         new NodeFailover(
             config, node, () -> HealthCheck.passWithoutCache(admin.readiness()), endings);
-    redis = new NodeRedis(config, identity, node, router, feeds.events(), http, failover);
+    redis =
+        new NodeRedis(
+            config,
+            identity,
+            node,
+            new NodeRedis.DataPath(eviction.gate(), router, feeds.events()),
+            http,
+            failover);
     handover = new LeadershipHandover(node.replicas, node.board, failover.election::isStopping);
   }
 
@@ -151,6 +161,7 @@ public final class ServerNode implements AutoCloseable {
     }
     LOG.info("HTTP port {} is open", http.port());
     http.encryptedPort().ifPresent(port -> LOG.info("HTTPS port {} is open", port));
+    eviction.start(http.shared().replies().account());
     warmUp.start(http);
     return node.membership
         .handshake()
@@ -187,6 +198,7 @@ public final class ServerNode implements AutoCloseable {
     }
     // The split guard must not miss a request of the last moment.
     Deadline.after(GuardRoute.TIMEOUT).await(guard.reportNews()::isDone);
+    eviction.close();
     node.stopTasks();
     feeds.close();
     node.longQueries.shutdown();

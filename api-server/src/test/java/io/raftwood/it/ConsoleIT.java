@@ -255,6 +255,18 @@ class ConsoleIT extends ConsoleOnCluster {
 
   @Test
   @Order(10)
+  void aLimitIsSetAndLifted() {
+    open("Nodes");
+    browser.awaitText("Redis databases");
+    browser.type("[name=limit]", "64");
+    browser.press("Set limit");
+    assertThat(browser.awaitText("Lift the limit of 1")).contains("MiB, noeviction");
+    browser.press("Lift the limit of 1");
+    browser.await("!document.body.innerText.includes('Lift the limit')");
+  }
+
+  @Test
+  @Order(10)
   void aHashIsFoundAmongManyKeysAndAFieldIsChanged() throws IOException {
     repeat(95_000, "'SET', 'many:' .. i, 'v'");
     repeat(5_000, "'HSET', 'many:hash:' .. i, 'f', 'v'");

@@ -34,6 +34,7 @@ class SplitBackupTest {
       commands.run("import " + lines).ok();
       commands.run("import -", taggedLines()).ok();
       commands.run("admin databases pin 11 --slot 600").ok();
+      commands.run("admin databases limit 11 1MiB --policy volatile-lru").ok();
       before = exported(commands);
       try (BackupLoad load = new BackupLoad(source)) {
         load.awaitWrites(20);
@@ -119,6 +120,7 @@ class SplitBackupTest {
               .findFirst()
               .orElseThrow();
       assertThat(pinned).containsEntry("slot", 600).containsEntry("keys", 100);
+      assertThat(pinned).containsEntry("limit", 1 << 20).containsEntry("policy", "volatile-lru");
       assertThat(pinned.getList("groups", JSONObject.class))
           .map(part -> part.getString("group"))
           .containsExactly(pinned.getString("group"));

@@ -38,6 +38,9 @@ public interface ClusterAdmin {
   /** Splitting data groups and spreading them. */
   GrowthAdmin growth();
 
+  /** The size limits of Redis databases. */
+  LimitAdmin limits();
+
   /** The replicated time of the groups. */
   TimeAdmin time();
 

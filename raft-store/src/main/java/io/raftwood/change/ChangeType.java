@@ -8,7 +8,7 @@ public enum ChangeType {
   DELETED(1),
   /** The record expired. */
   EXPIRED(2),
-  /** The cache evicted the record to stay within its budget. */
+  /** The cache or a database evicted the record to stay within its size. */
   EVICTED(3);
 
   private static final ChangeType[] BY_NUMBER = values();

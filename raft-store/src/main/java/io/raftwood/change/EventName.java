@@ -70,7 +70,8 @@ public enum EventName {
   XGROUP_SETID('t'),
   HEXPIRE('h'),
   HPERSIST('h'),
-  HEXPIRED('h');
+  HEXPIRED('h'),
+  EVICTED('e');
 
   private static final EventName[] BY_NUMBER = values();
 

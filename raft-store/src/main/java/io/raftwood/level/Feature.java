@@ -124,6 +124,9 @@ public enum Feature {
 
   /** Commands skip lookups and writes that earlier levels repeat, and charge for. */
   FEWER_LOOKUPS(8),
+
+  /** Databases can have size limits, and evict keys. */
+  DATABASE_LIMITS(8),
   /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
   MERGED_WRITES(8),
   /** Groups pick the key of {@code RANDOMKEY}, evenly; so do scripts and transactions. */

@@ -20,6 +20,7 @@ public enum MemoryPlan {
   SUBSCRIPTIONS(Scope.CLIENTS, 48),
   MESSAGE_BACKLOG(Scope.CLIENTS, 64),
   TRACKED_KEYS(Scope.CLIENTS, heap -> heap / 16),
+  EVICTION(Scope.CLIENTS, heap -> heap / 64),
   WORKING_POOL(Scope.NODE, heap -> heap / 16),
   WORKING_SLOTS(Scope.NODE, heap -> slots(heap) * MemoryPlan.SLOT_BYTES),
   PROPOSALS(Scope.NODE, 100),

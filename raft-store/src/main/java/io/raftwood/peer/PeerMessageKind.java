@@ -36,6 +36,8 @@ public enum PeerMessageKind {
   USAGE(33),
   /** The receiver is to store its counts of atomic requests in the split guard now. */
   GUARD_FLUSH(35),
+  /** The sizes of limited databases in the groups that the sender leads, and its recent reads. */
+  DATABASE_USAGE(109),
   /** The history of metrics that the receiver keeps. */
   SAMPLES(30),
   /** The waits of blocked clients for a group's leader, and its wakes. */

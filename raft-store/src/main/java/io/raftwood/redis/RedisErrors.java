@@ -73,6 +73,9 @@ public final class RedisErrors {
   public static final Error SCRIPT_MEMORY =
       Error.of("the script exceeded its limit of 64 MiB of memory, nothing was changed");
 
+  public static final RedisReply.Error SCRIPT_ADDS =
+      new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
+
   private RedisErrors() {}
 
   /** The error for a flush that has stopped halfway. */

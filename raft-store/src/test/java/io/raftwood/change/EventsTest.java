@@ -33,7 +33,7 @@ class EventsTest {
         zremrangebyrank zremrangebylex zpopmin zpopmax zinterstore zunionstore zdiffstore
         zrangestore georadiusstore geosearchstore lpush rpush lpop rpop linsert lset lrem ltrim
         sortstore xadd xtrim xdel xsetid xgroup-create xgroup-createconsumer xgroup-delconsumer
-        xgroup-destroy xgroup-setid hexpire hpersist hexpired
+        xgroup-destroy xgroup-setid hexpire hpersist hexpired evicted
         """;
     assertThat(Stream.of(EventName.values()).map(EventName::text))
         .containsExactly(numbered.split("\\s+"));

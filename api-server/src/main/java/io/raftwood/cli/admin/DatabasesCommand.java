@@ -1,9 +1,15 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.EvictionPolicy;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.server.config.ConfigException;
+import io.raftwood.server.config.Units;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,17 +25,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code raftwood admin databases [pin|unpin N]}. */
+/** {@code raftwood admin databases [limit|pin|unpin N]}. */
 @Command(
     name = "databases",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the Redis databases in use, with their keys, estimated size and groups.",
+      "Lists the Redis databases in use, with their keys, estimated size, groups and limit.",
       "A pinned database lies whole in one group, so its requests can use any keys together."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin databases",
+      "  raftwood admin databases limit 2 1GiB --policy allkeys-lru",
       "  raftwood admin databases pin 3",
       "  raftwood admin databases pin 4 --group data-2"
     })
@@ -70,6 +77,70 @@ final class DatabasesCommand implements Callable<Integer> {
           "the list lacks the keys of unavailable groups: " + String.join(", ", unavailable));
     }
     return ExitCode.OK;
+  }
+
+  @Command(
+      name = "limit",
+      mixinStandardHelpOptions = true,
+      description = "Limits the size of a database, or lifts its limit.",
+      footer = {"", RuleClient.EXIT_CODES})
+  int limit(
+      @Parameters(index = "0", paramLabel = "N", description = "The database, 0 to 15.")
+          int database,
+      @Parameters(
+              index = "1",
+              paramLabel = "SIZE",
+              description = "The bytes of its names and values, such as 512MiB; or none.")
+          String size,
+      @Option(
+              names = "--policy",
+              paramLabel = "POLICY",
+              description =
+                  "Required with a size. At the limit, noeviction refuses writes,"
+                      + " allkeys-lru evicts any keys, and volatile-lru those with an expiry.")
+          Optional<String> policy,
+      @Option(names = "--force", description = "Go on although the database is larger than SIZE.")
+          boolean force,
+      @Mixin AdminOptions asked) {
+    if (database < 0 || database >= KvLimits.DATABASES) {
+      throw CommandFailedException.usage("the database must be within 0 to 15, not " + database);
+    }
+    DatabaseLimit limit = limitOf(size, policy);
+    String token = limit.policy().token();
+    String query = "?database=" + database + "&limit=" + limit.bytes() + "&policy=" + token;
+    String status = asked.client().post(PATH + "/limit" + query + "&force=" + force, Bytes.EMPTY);
+    String state =
+        limit.isSet()
+            ? " is limited to " + Units.roundBytes(limit.bytes()) + " with " + token
+            : " has no limit";
+    print(asked.json() ? status.strip() : "database " + database + state);
+    return ExitCode.OK;
+  }
+
+  private static DatabaseLimit limitOf(String size, Optional<String> policy) {
+    if (size.equals("none")) {
+      if (policy.isPresent()) {
+        throw CommandFailedException.usage("--policy needs a size");
+      }
+      return DatabaseLimit.NONE;
+    }
+    long bytes;
+    try {
+      bytes = Units.parseBytes(size);
+    } catch (ConfigException e) {
+      throw CommandFailedException.usage("SIZE: " + e.getMessage());
+    }
+    if (bytes == 0 || bytes > DatabaseLimit.BYTES_MAX) {
+      throw CommandFailedException.usage("SIZE must be within 1B to 1024TiB, or none");
+    }
+    return new DatabaseLimit(
+        bytes,
+        policy
+            .flatMap(EvictionPolicy::of)
+            .orElseThrow(
+                () ->
+                    CommandFailedException.usage(
+                        "give --policy noeviction, allkeys-lru or volatile-lru")));
   }
 
   @Command(
@@ -154,18 +225,21 @@ final class DatabasesCommand implements Callable<Integer> {
   }
 
   private static String table(JSONObject status) {
-    TextTable table = new TextTable("DATABASE", "KEYS", "SIZE", "PIN", "GROUPS");
+    TextTable table = new TextTable("DATABASE", "KEYS", "SIZE", "PIN", "GROUPS", "LIMIT", "POLICY");
     for (JSONObject database : status.getList("databases", JSONObject.class)) {
       String holders =
           database.getList("groups", JSONObject.class).stream()
               .map(part -> part.getString("group"))
               .collect(Collectors.joining(","));
+      long limit = database.getLongValue("limit");
       table.add(
           database.get("database"),
           database.get("keys"),
-          StatusReport.size(database.getLongValue("bytes")),
+          Units.roundBytes(database.getLongValue("bytes")),
           database.getBooleanValue("pinned") ? "slot " + database.get("slot") : "-",
-          database.getOrDefault("group", holders.isEmpty() ? "-" : holders));
+          database.getOrDefault("group", holders.isEmpty() ? "-" : holders),
+          limit > 0 ? Units.roundBytes(limit) : "-",
+          limit > 0 ? database.get("policy") : "-");
     }
     return (table + (status.getBooleanValue("changing") ? "a pin is being changed" : "")).strip();
   }

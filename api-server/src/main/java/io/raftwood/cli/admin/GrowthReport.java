@@ -7,6 +7,7 @@ import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.config.Units;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ record GrowthReport(JSONObject json) {
         ClusterStatus.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
       table.add(
           group.getIntValue("firstSlot") + ".." + group.getIntValue("endSlot"),
-          StatusReport.size(group.getLongValue("bytes")),
+          Units.roundBytes(group.getLongValue("bytes")),
           PlacementClient.names(group, "voters"),
           strings(group, "databases").isEmpty()
               ? "-"

@@ -8,6 +8,7 @@ import io.raftwood.cli.client.ClusterStatus.Replica;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.config.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.stream.Collectors;
 
 /** A {@link ClusterStatus} as people read it. */
 public record StatusReport(ClusterStatus status) {
-  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
-  private static final int STEP = 1024;
 
   /**
    * Reads a body.
@@ -115,22 +114,12 @@ public record StatusReport(ClusterStatus status) {
 
   /** {@code copies a snapshot, 1.5 GiB done, 6.5 GiB left}. */
   static String progress(JSONObject copy) {
-    String done = size(copy.getLongValue("doneBytes"));
+    String done = Units.roundBytes(copy.getLongValue("doneBytes"));
     return "copies a snapshot, "
         + done
         + " done, "
-        + size(copy.getLongValue("leftBytes"))
+        + Units.roundBytes(copy.getLongValue("leftBytes"))
         + " left";
-  }
-
-  static String size(long bytes) {
-    double size = bytes;
-    int unit = 0;
-    while (size >= STEP && unit < UNITS.size() - 1) {
-      size /= STEP;
-      unit++;
-    }
-    return String.format(Locale.ROOT, "%.1f %s", size, UNITS.get(unit));
   }
 
   /** A summary of a node's roles: {@code leader of data-0, meta}, or else its other roles. */
@@ -170,7 +159,8 @@ public record StatusReport(ClusterStatus status) {
     double percent = 100.0 * disk.freeBytes() / disk.totalBytes();
     boolean plain = Set.of(ClusterStatus.UNKNOWN, "ample").contains(disk.space());
     String remark = plain ? "" : ", " + disk.space();
-    return String.format(Locale.ROOT, "%s (%.0f%%)%s", size(disk.freeBytes()), percent, remark);
+    return String.format(
+        Locale.ROOT, "%s (%.0f%%)%s", Units.roundBytes(disk.freeBytes()), percent, remark);
   }
 
   private static String age(long millis) {

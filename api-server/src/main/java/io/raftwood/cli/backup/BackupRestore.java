@@ -79,6 +79,9 @@ final class BackupRestore {
               .with("redis-alone", String.valueOf(manifest.redisAlone()));
       reader.read(part, (payload, items) -> put(request, part, shift.page(part, payload), items));
     }
+    // Behind the data, which is not to be evicted half restored; before the end, so that it
+    // resumes.
+    new SavedLimits(session).restore(manifest.json());
     session.send(request("end", id));
     report(cluster, shift);
     if (refused > 0) {

@@ -84,6 +84,7 @@ final class BackupSave {
     facts.put("cluster", cluster.map());
     ApiRequest users = ApiRequest.read("/admin/users", Target.CLUSTER);
     facts.put("users", JSON.parseArray(session.send(users).text()));
+    new SavedLimits(session).save(facts);
     return facts;
   }
 

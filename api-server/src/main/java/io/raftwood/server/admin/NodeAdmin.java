@@ -8,6 +8,7 @@ import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
+import io.raftwood.admin.LimitAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
@@ -97,6 +98,7 @@ public final class NodeAdmin implements ClusterAdmin {
   public record Operations(
       OperatorChanges changes,
       GrowthAdmin growth,
+      LimitAdmin limits,
       SnapshotRequests snapshots,
       NodeControls controls,
       TimeAdmin time,
@@ -144,6 +146,11 @@ public final class NodeAdmin implements ClusterAdmin {
   @Override
   public GrowthAdmin growth() {
     return operations.growth();
+  }
+
+  @Override
+  public LimitAdmin limits() {
+    return operations.limits();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.raftwood.server.config;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,7 @@ public final class Units {
    *
    * @throws ConfigException when {@code text} has another form or does not fit 63 bits
    */
-  static long parseBytes(String text) {
+  public static long parseBytes(String text) {
     Matcher matcher = match(text, "a size with a unit B, KiB, MiB, GiB or TiB (512MiB)");
     String unit = matcher.group(2);
     long factor = 1;
@@ -40,6 +41,17 @@ public final class Units {
       factor *= 1024;
     }
     throw new ConfigException("'" + unit + "' is not one of the units B, KiB, MiB, GiB, TiB");
+  }
+
+  /** With one decimal, for people to read. */
+  public static String roundBytes(long bytes) {
+    double size = (double) bytes;
+    int unit = 0;
+    while (size >= KIB && unit < BYTE_UNITS.length - 1) {
+      size /= KIB;
+      unit++;
+    }
+    return String.format(Locale.ROOT, "%.1f %s", size, BYTE_UNITS[unit]);
   }
 
   /** In the largest unit that divides {@code bytes}. */

@@ -133,7 +133,8 @@ public final class RedisEndpoint {
             node.cutOff(),
             node.heard(),
             node.expired(),
-            node.level());
+            node.level(),
+            node.limits());
     RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expired());
     this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);

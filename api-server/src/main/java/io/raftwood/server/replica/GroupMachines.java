@@ -5,7 +5,9 @@ import io.raftwood.backup.RestoreMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
+import io.raftwood.cluster.machine.LimitMachine;
 import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
@@ -73,11 +75,12 @@ public record GroupMachines(
 
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
-        ? List.of(new ClusterMachine(), new GuardMachine())
+        ? List.of(new ClusterMachine(), new GuardMachine(), new LimitMachine())
         : List.of(
             new KvMachine(expired),
             redis.apply(group),
             new FlushMachine(),
+            new EvictionMachine(),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
             new SweepMachine(TRIMS),
@@ -89,6 +92,8 @@ public record GroupMachines(
     return List.of(
         new ClusterMachine(),
         new GuardMachine(),
+        new LimitMachine(),
+        new EvictionMachine(),
         new KvMachine(),
         new RedisMachine(),
         new FlushMachine(),

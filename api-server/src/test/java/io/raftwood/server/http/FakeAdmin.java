@@ -8,6 +8,7 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
+import io.raftwood.admin.LimitAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
@@ -112,6 +113,11 @@ final class FakeAdmin implements ClusterAdmin {
   @Override
   public GrowthAdmin growth() {
     throw new GroupUnavailableException("nodes on paper answer no survey");
+  }
+
+  @Override
+  public LimitAdmin limits() {
+    throw new GroupUnavailableException("nodes on paper have no limits");
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
@@ -68,7 +69,8 @@ public final class TestBackend {
         leases,
         bundles,
         blocking,
-        new CrossingCounter(data, StorePolicy.flushing(any -> false), crossings));
+        new CrossingCounter(data, StorePolicy.flushing(any -> false), crossings),
+        new LimitGate());
   }
 
   private record Leases(

@@ -2,17 +2,13 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.kv.object.ObjectRow;
-import io.raftwood.kv.row.Catalogue;
+import io.raftwood.kv.object.SizeSurvey;
 import io.raftwood.kv.row.Databases;
-import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 
 /**
  * What one group has of a database.
@@ -35,48 +31,30 @@ public record DatabaseSize(int database, long keys, long bytes) {
   public static final Layout<List<DatabaseSize>> RESULT =
       Layout.inFormat(1, f -> f.list(sizes -> sizes, ONE));
 
-  private static final int SAMPLED_OBJECTS = 64;
-  private static final int SAMPLED_ROWS = 4;
-  private static final int SAMPLED_BYTES = 256 << 10;
+  private static final int DENSITY = 64;
 
-  static List<DatabaseSize> of(StorageView group) {
+  /** The work of one step in all databases together. */
+  private static final int STEP_WORK = 32_768;
+
+  /** Further steps search for the large objects that the count of elements points to. */
+  private static final int STEPS_MAX = 10;
+
+  /** Estimates the databases of which {@code group} has keys. */
+  public static List<DatabaseSize> of(StorageView group, Ownership ownership) {
+    List<Integer> used =
+        Databases.used(group).stream()
+            .filter(database -> Databases.size(database, group) > 0)
+            .toList();
     List<DatabaseSize> sizes = new ArrayList<>();
-    for (int database : Databases.used(group)) {
-      long keys = Databases.size(database, group);
-      if (keys > 0) {
-        StorageView rows = Databases.in(database, group);
-        sizes.add(
-            new DatabaseSize(
-                database, keys, Catalogue.totals(rows).keys().size() + bytesOfObjects(rows)));
-      }
-    }
-    return sizes;
-  }
-
-  /** Heads are in the order of a hash, so the first ones are a fair sample. */
-  private static long bytesOfObjects(StorageView database) {
-    double bytes = 0;
-    long elements = 0;
-    long read = 0;
-    try (StorageCursor heads = database.scan(ObjectKeys.heads(SlotRange.ALL))) {
-      for (int i = 0; i < SAMPLED_OBJECTS && read < SAMPLED_BYTES && heads.next(); i++) {
-        ObjectRow object = ObjectRow.decode(heads.value());
-        LongSummaryStatistics rows = firstRows(database, object);
-        bytes += rows.getAverage() * object.size();
-        elements += object.size();
-        read += heads.key().length() + rows.getSum();
-      }
-    }
-    return Math.round(bytes / Math.max(1, elements) * Catalogue.objects(database).elements());
-  }
-
-  private static LongSummaryStatistics firstRows(StorageView database, ObjectRow object) {
-    LongSummaryStatistics sizes = new LongSummaryStatistics();
-    long wanted = Math.min(SAMPLED_ROWS, object.size());
-    try (StorageCursor rows = database.scan(object.rows())) {
-      while (sizes.getCount() < wanted && sizes.getSum() < SAMPLED_BYTES && rows.next()) {
-        sizes.accept(rows.key().length() + rows.value().length());
-      }
+    for (int database : used) {
+      StorageView rows = Databases.in(database, group);
+      SizeSurvey survey = new SizeSurvey(DENSITY);
+      long step = STEP_WORK / used.size();
+      long work = 0;
+      do {
+        work += survey.advance(rows, ownership.in(database), step);
+      } while (work < STEPS_MAX * step && !survey.isComplete() && !survey.isRepresentative(rows));
+      sizes.add(new DatabaseSize(database, Databases.size(database, group), survey.bytes(rows)));
     }
     return sizes;
   }

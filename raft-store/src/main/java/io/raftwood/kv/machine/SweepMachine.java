@@ -128,7 +128,7 @@ public final class SweepMachine implements Machine {
   public Bytes query(QueryContext context, Bytes query) {
     try (StorageSnapshot moment = context.view().moment()) {
       if (query.equals(DatabaseSize.QUERY.payload())) {
-        return DatabaseSize.RESULT.encode(DatabaseSize.of(moment));
+        return DatabaseSize.RESULT.encode(DatabaseSize.of(moment, context.ownership()));
       }
       return RuleCheck.Page.LAYOUT.encode(
           RuleCheck.LAYOUT.decode(query).run(moment, context.ownership().rule()));

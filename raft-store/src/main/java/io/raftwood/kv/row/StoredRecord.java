@@ -114,7 +114,7 @@ public final class StoredRecord {
         forgetExpiry(row.get());
       }
       if (!row.get().liveAt(context.clockMillis())) {
-        reportRemoved(row.get());
+        reportRemoved(row.get(), ChangeType.EXPIRED);
       }
     }
     reportWritten(next);
@@ -157,10 +157,15 @@ public final class StoredRecord {
 
   /** Removes the record, which exists. */
   public void remove() {
+    remove(ChangeType.DELETED);
+  }
+
+  /** Like {@link #remove()}; watchers are told {@code why}, unless the record has expired. */
+  public void remove(ChangeType why) {
     RecordRow stored = row.orElseThrow(() -> new StorageException("no row at " + rowKey));
     Catalogues.change(context, id, KvStats.ZERO.minus(Catalogue.figures(id, stored)));
     forgetExpiry(stored);
-    reportRemoved(stored);
+    reportRemoved(stored, why);
     batch.delete(rowKey);
     RecordLocation.note(batch, id, Optional.empty());
     if (inPlace && !place.equals(rowKey)) {
@@ -180,9 +185,9 @@ public final class StoredRecord {
     }
   }
 
-  private void reportRemoved(RecordRow stored) {
+  private void reportRemoved(RecordRow stored, ChangeType why) {
     boolean live = stored.liveAt(context.clockMillis());
-    ChangeType how = live ? ChangeType.DELETED : ChangeType.EXPIRED;
+    ChangeType how = live ? why : ChangeType.EXPIRED;
     context.changes().removed(subject(id), how, stored.version());
     if (!live) {
       report(EventName.EXPIRED);

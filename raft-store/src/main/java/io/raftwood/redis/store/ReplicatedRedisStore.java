@@ -31,6 +31,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.redis.eviction.LimitGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private final Flushes flushes;
   private final TransactionSteps encoder;
   private final BooleanSupplier mayLackPins;
+  private final LimitGate limits;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
   /**
@@ -65,7 +67,7 @@ public final class ReplicatedRedisStore implements GroupStore {
 
   /** A store whose {@code groups} know every pin. */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, StorePolicy policy) {
-    this(client, groups, policy, () -> false);
+    this(client, groups, policy, () -> false, new LimitGate());
   }
 
   /**
@@ -74,7 +76,12 @@ public final class ReplicatedRedisStore implements GroupStore {
    * @param mayLackPins whether {@code groups} may be older than a pin, as after a crash
    */
   public ReplicatedRedisStore(
-      GroupClient client, KvGroups groups, StorePolicy policy, BooleanSupplier mayLackPins) {
+      GroupClient client,
+      KvGroups groups,
+      StorePolicy policy,
+      BooleanSupplier mayLackPins,
+      LimitGate limits) {
+    this.limits = limits;
 
     this.mayLackPins = mayLackPins;
     this.policy = policy;
@@ -148,7 +155,7 @@ public final class ReplicatedRedisStore implements GroupStore {
       List<RedisCommand> run, RequestOptions options) {
     RedisTransaction together = new RedisTransaction(Map.of(), run);
     KeyRoute route = new KeyRoute(groups, together);
-    if (route.slots().isEmpty()) {
+    if (route.slots().isEmpty() || limits.obstacle(together).isPresent()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return send(together, route, route.slots().get(), options)
@@ -206,6 +213,10 @@ public final class ReplicatedRedisStore implements GroupStore {
 
   private CompletableFuture<Replicated<RedisReply>> sendOrSpend(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
+    Optional<LimitGate.Full> full = limits.obstacle(command);
+    if (full.isPresent()) {
+      return sendAtLimit(full.get(), command, key, slots, options);
+    }
     CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, key, slots, options);
     if (!command.writes()
         || options.bundle().isPresent()
@@ -218,6 +229,30 @@ public final class ReplicatedRedisStore implements GroupStore {
                     ? sendToFullDisks(command, key, slots, options)
                     : Optional.<CompletableFuture<Replicated<RedisReply>>>empty())
                 .orElse(reply));
+  }
+
+  /** A write to a full database waits for eviction, and is then treated as on full disks. */
+  private CompletableFuture<Replicated<RedisReply>> sendAtLimit(
+      LimitGate.Full full,
+      RedisCommand command,
+      RoutingKey key,
+      SlotRange slots,
+      RequestOptions options) {
+    if (options.bundle().isPresent()) {
+      // This ends the bundle, whose later writes would overtake this one.
+      return CompletableFuture.failedFuture(new SlotsMovedException("the keys' group"));
+    }
+    if (limits.isWorthWaiting(full, options.deadline())) {
+      return full.waited()
+          .thenComposeAsync(ended -> sendOrSpend(command, key, slots, options), options.executor());
+    }
+    return sendToFullDisks(command, key, slots, options)
+        .orElseGet(() -> replied(full.error()))
+        .thenApply(
+            done ->
+                done.value().equals(RedisErrors.SCRIPT_ADDS)
+                    ? new Replicated<>(full.error(), done.appliedIndex(), false)
+                    : done);
   }
 
   /** A second attempt at a write that full disks have refused, if there is a way. */

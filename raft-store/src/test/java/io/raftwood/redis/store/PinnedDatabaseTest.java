@@ -14,6 +14,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.storage.Keyspace;
 import java.util.List;
@@ -119,7 +120,8 @@ class PinnedDatabaseTest {
   void aNodeThatMayLackAPinAsksForARetryInsteadOfRefusing() {
     groups.split(512);
     RedisStore restarted =
-        new ReplicatedRedisStore(groups, groups, StorePolicy.flushing(any -> true), () -> true);
+        new ReplicatedRedisStore(
+            groups, groups, StorePolicy.flushing(any -> true), () -> true, new LimitGate());
     Function<RedisCommand, RedisReply> send =
         command -> restarted.execute(command, TestOptions.INLINE).join().value();
 

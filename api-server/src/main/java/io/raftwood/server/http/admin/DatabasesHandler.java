@@ -5,6 +5,8 @@ import io.raftwood.admin.SlotRules;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.DatabaseUsage;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
@@ -25,11 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** {@code admin/databases}: lists, pins and unpins Redis databases. Runs on I/O threads. */
+/** {@code admin/databases}: lists, limits, pins and unpins Redis databases. Runs on I/O threads. */
 public record DatabasesHandler(ClusterAdmin admin) {
   public List<Route> routes() {
     return List.of(
         route("GET", "", call -> status()),
+        route("POST", "/limit", this::limit),
         route("POST", "/pin", this::pin),
         route("POST", "/unpin", this::unpin));
   }
@@ -54,6 +57,29 @@ public record DatabasesHandler(ClusterAdmin admin) {
           "pins need feature level %d; 'raftwood admin level' says what is missing"
               .formatted(Feature.PINS.level()));
     }
+  }
+
+  private CompletableFuture<Reply> limit(ApiExchange call) {
+    int database = (int) AdminParameters.number(call, "database", KvLimits.DATABASES - 1);
+    return admin
+        .limits()
+        .set(database, limitOf(call), ChangeHandler.force(call), call.deadline())
+        .thenCompose(done -> status());
+  }
+
+  /** The policy has no default: a change of the size must not change it unnoticed. */
+  private static DatabaseLimit limitOf(ApiExchange call) {
+    long bytes =
+        AdminParameters.required(call, "limit").equals("none")
+            ? 0
+            : AdminParameters.number(call, "limit", DatabaseLimit.BYTES_MAX);
+    if (bytes == 0 && !call.query().mentions("policy")) {
+      return DatabaseLimit.NONE;
+    }
+    return EvictionPolicy.of(AdminParameters.required(call, "policy"))
+        .filter(policy -> bytes > 0 || policy == EvictionPolicy.NOEVICTION)
+        .map(policy -> new DatabaseLimit(bytes, policy))
+        .orElseThrow(() -> new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "policy"));
   }
 
   private CompletableFuture<Reply> pin(ApiExchange call) {
@@ -108,10 +134,14 @@ public record DatabasesHandler(ClusterAdmin admin) {
   }
 
   private CompletableFuture<Reply> status() {
-    return admin.growth().census().thenApply(DatabasesHandler::json);
+    return admin
+        .growth()
+        .census()
+        .thenApply(admin.limits()::refine)
+        .thenCombine(admin.limits().all(), DatabasesHandler::json);
   }
 
-  private static Reply json(Census census) {
+  private static Reply json(Census census, List<DatabaseLimit> limits) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put(
         "databases",
@@ -119,18 +149,21 @@ public record DatabasesHandler(ClusterAdmin admin) {
             .filter(
                 database ->
                     database == 0
+                        || limits.get(database).isSet()
                         || !census.of(database).isEmpty()
                         || census.homeOf(database).isPresent())
-            .mapToObj(database -> fields(census, database))
+            .mapToObj(database -> fields(census, database, limits.get(database)))
             .toList());
     fields.put("unavailable", census.unavailable());
     fields.putAll(HashTagsHandler.progress(census.map().sharding().ruleChange(), true));
     return AdminHandler.json(fields);
   }
 
-  private static Map<String, Object> fields(Census census, int database) {
+  private static Map<String, Object> fields(Census census, int database, DatabaseLimit limit) {
     List<DatabaseUsage> parts = census.of(database);
     Map<String, Object> fields = sums("database", database, parts);
+    fields.put("limit", limit.bytes());
+    fields.put("policy", limit.policy().token());
     OptionalInt pin = census.map().sharding().rule().pinOf(database);
     fields.put("pinned", pin.isPresent());
     pin.ifPresent(slot -> fields.put("slot", slot));

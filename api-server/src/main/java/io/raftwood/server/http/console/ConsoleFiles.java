@@ -33,6 +33,7 @@ public final class ConsoleFiles {
           "changes.js",
           "chart.js",
           "command.js",
+          "databases.js",
           "dom.js",
           "groups.js",
           "growth.js",

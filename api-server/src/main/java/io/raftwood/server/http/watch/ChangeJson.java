@@ -34,6 +34,7 @@ final class ChangeJson {
       Set.of(
           EventName.DEL,
           EventName.EXPIRED,
+          EventName.EVICTED,
           EventName.FLUSHED,
           EventName.RENAME_FROM,
           EventName.MOVE_FROM);
@@ -68,7 +69,8 @@ final class ChangeJson {
     out.raw(TYPE).raw(ascii(ObjectType.of(event.type()).map(ObjectType::token).orElse("string")));
     out.raw(EVENT).raw(ascii(event.name().text()));
     if (removes) {
-      out.raw(WHY).raw(ascii(event.name() == EventName.EXPIRED ? "expired" : "deleted"));
+      boolean byServer = event.name() == EventName.EXPIRED || event.name() == EventName.EVICTED;
+      out.raw(WHY).raw(ascii(byServer ? event.name().text() : "deleted"));
     }
     out.raw(DATABASE).raw(ascii(Integer.toString(event.database())));
   }

@@ -14,6 +14,7 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.KeyedWrites;
@@ -64,7 +65,7 @@ public final class RedisService {
         new RedisEndpoint(
             settings,
             shared,
-            backend(config),
+            backend(config, view.limits()),
             new RedisEndpoint.Pushes(pubSub, invalidator(shared.replies().account())),
             view,
             registry);
@@ -93,18 +94,19 @@ public final class RedisService {
         this::follow);
   }
 
-  private RedisBackend backend(RedisConfig config) {
+  private RedisBackend backend(RedisConfig config, LimitGate limits) {
     RetryKeys keys = new RetryKeys(host.level());
     StorePolicy policy =
         new StorePolicy(
             config::mayFlush, config.crossGroupWrites(), config.workMax(), host.level());
     return new RedisBackend(
         new ReplicatedRedisStore(
-            new KeyedWrites(host.router(), keys), groups, policy, host.mayLackPins()),
+            new KeyedWrites(host.router(), keys), groups, policy, host.mayLackPins(), limits),
         new LeaderReads(host.cluster(), host.replicas()),
         () -> host.router().bundle(keys),
         Optional.of(blocking),
-        new CrossingCounter(groups, policy, host.cluster().crossings()));
+        new CrossingCounter(groups, policy, host.cluster().crossings()),
+        limits);
   }
 
   private Invalidator invalidator(ByteBudget memory) {

@@ -3,6 +3,7 @@ package io.raftwood.server.redis.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
@@ -12,8 +13,10 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,8 +32,6 @@ record ConfigCommands(NodeView node) {
       Map.of(
           "appendfsync", "always",
           "appendonly", "yes",
-          "maxmemory", "0",
-          "maxmemory-policy", "noeviction",
           "save", "",
           "timeout", "0");
 
@@ -38,7 +39,7 @@ record ConfigCommands(NodeView node) {
     return Subcommands.of(
         "config",
         false,
-        LocalCommand.of("config|get", -3, (session, arguments) -> get(arguments)),
+        LocalCommand.of("config|get", -3, this::get),
         LocalCommand.of("config|set", -4, (session, arguments) -> set(arguments)));
   }
 
@@ -46,7 +47,7 @@ record ConfigCommands(NodeView node) {
     return Feature.SUBSCRIPTIONS.isEnabledAt(node.level().getAsInt());
   }
 
-  private Reply get(List<Bytes> arguments) {
+  private Reply get(Session session, List<Bytes> arguments) {
     if (arguments.stream().mapToLong(argument -> Math.max(1, argument.length())).sum()
         > PATTERNS_BYTES_MAX) {
       throw LocalCommand.refused(
@@ -54,6 +55,9 @@ record ConfigCommands(NodeView node) {
     }
     List<GlobPattern> patterns = arguments.stream().skip(2).map(GlobPattern::ignoringCase).toList();
     SortedMap<String, String> found = new TreeMap<>(SETTINGS);
+    DatabaseLimit limit = node.limits().limitOf(session.database());
+    found.put("maxmemory", Long.toString(limit.bytes()));
+    found.put("maxmemory-policy", limit.policy().token());
     boolean hasDatabases = Feature.DATABASES.isEnabledAt(node.level().getAsInt());
     found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
     found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
@@ -72,6 +76,10 @@ record ConfigCommands(NodeView node) {
 
   /** Libraries turn on the notifications that they need, and do not start if that fails. */
   private Reply set(List<Bytes> arguments) {
+    if (Set.of("maxmemory", "maxmemory-policy").contains(Arguments.lower(arguments.get(2)))) {
+      throw LocalCommand.refused(
+          "CONFIG SET is not supported: use 'raftwood admin databases limit'");
+    }
     if (!notifies() || arguments.size() != 4 || !Arguments.lower(arguments.get(2)).equals(NOTIFY)) {
       throw LocalCommand.refused(
           "CONFIG SET is not supported: change the node's configuration, and restart it");

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.tracking.TrackingTable;
 import io.raftwood.server.redis.resp.Reply;
@@ -21,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * {@code INFO}: what clients look up before they begin, and the figures of this node. What is not
@@ -72,16 +74,13 @@ public record InfoCommand(
     Map<String, Supplier<String>> all = new LinkedHashMap<>();
     all.put("Server", () -> server(session));
     all.put("Clients", this::clients);
-    all.put(
-        "Memory",
-        () ->
-            lines(statistics.process().memory())
-                + lines("maxmemory:0", "maxmemory_human:0B", "maxmemory_policy:noeviction"));
+    all.put("Memory", () -> lines(statistics.process().memory()) + limit(session));
     all.put("Persistence", InfoCommand::persistence);
     all.put(
         "Stats",
         () ->
             lines(statistics.stats())
+                + lines("evicted_keys:" + node.limits().evictedKeys())
                 + lines(pubSub.stats())
                 + lines(
                     "tracking_total_items:" + tracking.figures().keys(),
@@ -110,6 +109,12 @@ public record InfoCommand(
         "server_time_usec:" + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
         "uptime_in_seconds:" + uptime.toSeconds(),
         "uptime_in_days:" + uptime.toDays());
+  }
+
+  private String limit(Session session) {
+    DatabaseLimit limit = node.limits().limitOf(session.database());
+    return lines(ProcessUsage.size("maxmemory", limit.bytes()))
+        + lines("maxmemory_policy:" + limit.policy().token());
   }
 
   private String clients() {

@@ -74,7 +74,7 @@ final class ProcessUsage {
     return String.format(Locale.ROOT, "%.2f", number);
   }
 
-  private static List<String> size(String field, long bytes) {
+  static List<String> size(String field, long bytes) {
     int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10;
     String number = unit == 0 ? Long.toString(bytes) : decimal(bytes / Math.pow(1024, unit));
     return List.of(field + ":" + bytes, field + "_human:" + number + UNITS.charAt(unit));

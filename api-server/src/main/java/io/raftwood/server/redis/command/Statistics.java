@@ -143,7 +143,6 @@ public final class Statistics {
         "rejected_connections:" + rejected.sum(),
         "expired_keys:" + expired.keys().sum(),
         "expired_subkeys:" + expired.fields().sum(),
-        "evicted_keys:0",
         "keyspace_hits:" + hits.sum(),
         "keyspace_misses:" + misses.sum(),
         "total_error_replies:" + errors.sum());

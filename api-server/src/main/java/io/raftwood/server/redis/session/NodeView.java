@@ -2,6 +2,7 @@ package io.raftwood.server.redis.session;
 
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.redis.RedisVersion;
+import io.raftwood.redis.eviction.LimitGate;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -22,7 +23,18 @@ public record NodeView(
     BooleanSupplier cutOff,
     Supplier<Set<String>> heard,
     ExpiryCounts expired,
-    IntSupplier level) {
+    IntSupplier level,
+    LimitGate limits) {
+  /** For a node whose databases have no limits. */
+  public NodeView(
+      BooleanSupplier ready,
+      BooleanSupplier cutOff,
+      Supplier<Set<String>> heard,
+      ExpiryCounts expired,
+      IntSupplier level) {
+    this(ready, cutOff, heard, expired, level, new LimitGate());
+  }
+
   public String redisVersion() {
     return RedisVersion.at(level.getAsInt()).text();
   }

@@ -12,6 +12,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
@@ -35,6 +36,7 @@ import java.util.function.LongConsumer;
 public final class Dispatcher implements ConnectionStore {
   private final GroupStore groups;
   private final LeaseReads leases;
+  private final LimitGate limits;
   private final ReadOffload offload;
   private final ScriptGuard guard;
   private final ScriptRequests scripts;
@@ -49,6 +51,7 @@ public final class Dispatcher implements ConnectionStore {
       PrometheusRegistry registry) {
     groups = backend.groups();
     leases = backend.leases();
+    limits = backend.limits();
     offload = new ReadOffload(this::send, threads);
     scripts = new ScriptRequests(this::toGroups, loaded);
     guard = new ScriptGuard(scripts::execute, System::nanoTime, registry);
@@ -58,6 +61,7 @@ public final class Dispatcher implements ConnectionStore {
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
+    limits.touch(command);
     return command.writes() ? send(command, options) : read(command, options);
   }
 
@@ -110,6 +114,7 @@ public final class Dispatcher implements ConnectionStore {
   @Override
   public CompletableFuture<Optional<List<RedisReply>>> executeRun(
       List<RedisCommand> run, RequestOptions options) {
+    run.forEach(limits::touch);
     return run.stream().anyMatch(RestoreRequests::restores)
         ? CompletableFuture.completedFuture(Optional.empty())
         : groups.executeRun(run, options);
@@ -117,6 +122,7 @@ public final class Dispatcher implements ConnectionStore {
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {
+    limits.touch(0, keys);
     return leases.get(keys);
   }
 

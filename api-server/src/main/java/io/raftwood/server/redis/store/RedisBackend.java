@@ -2,6 +2,7 @@ package io.raftwood.server.redis.store;
 
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
@@ -19,4 +20,5 @@ public record RedisBackend(
     LeaseReads leases,
     Supplier<Bundle> bundles,
     Optional<Blocking> blocking,
-    CrossingCounter crossings) {}
+    CrossingCounter crossings,
+    LimitGate limits) {}

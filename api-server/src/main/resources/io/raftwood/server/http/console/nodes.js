@@ -1,4 +1,5 @@
 import { ask, command, curl, json, mayChange, Refusal, session } from './api.js';
+import { databases } from './databases.js';
 import { button, commands, el, failure, fill, mark, renew, table } from './dom.js';
 import { planned, progress } from './growth.js';
 import { health, nodeLink, state } from './overview.js';
@@ -32,6 +33,7 @@ export function nodes(screen) {
     live,
     growing,
     commands(command('admin nodes list'), command('admin groups list'), command('admin nodes add n4 --http HOST:PORT --raft HOST:PORT')),
+    session.roles.includes('admin') && databases(screen),
   );
   void repeatedly(screen, 2, live, async () => {
     const { signal } = screen;

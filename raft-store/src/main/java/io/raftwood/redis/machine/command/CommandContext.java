@@ -38,9 +38,6 @@ import java.util.function.Supplier;
  */
 public final class CommandContext {
 
-  private static final RedisReply.Error DISK_FULL =
-      new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
-
   /** The approximate heap overhead of the rows written for one argument. */
   private static final long ARGUMENT_OVERHEAD = 100;
 
@@ -173,7 +170,7 @@ public final class CommandContext {
       throw new AbortedException(RedisErrors.CROWDED);
     }
     if (mode() == Invocation.Mode.REMOVE_ONLY && !onFullDisks.admits(spec, arguments)) {
-      throw new AbortedException(DISK_FULL);
+      throw new AbortedException(RedisErrors.SCRIPT_ADDS);
     }
     for (Bytes argument : arguments) {
       before.budget().take(argument.length() + ARGUMENT_OVERHEAD);

@@ -1,0 +1,127 @@
+package io.raftwood.server.eviction;
+
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.machine.DatabaseSize;
+import io.raftwood.raft.Deadline;
+import io.raftwood.redis.eviction.EvictionHost;
+import io.raftwood.storage.TabletClosedException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+/** The size, limit and evictions of each database. A scrape reads no rows. Thread-safe. */
+public final class LimitMetrics {
+  private static final Duration REFRESH = Duration.ofSeconds(30);
+
+  private final NodeEviction node;
+  private final AtomicBoolean refreshing = new AtomicBoolean();
+
+  /** By group. Databases without a limit are measured only while somebody scrapes. */
+  private volatile Map<String, List<DatabaseSize>> sizes = Map.of();
+
+  private volatile Deadline due = Deadline.after(Duration.ZERO);
+
+  public LimitMetrics(NodeEviction node) {
+    this.node = node;
+  }
+
+  public void register(PrometheusRegistry registry) {
+    GaugeWithCallback.builder()
+        .name("raftwood_redis_database_bytes")
+        .help(
+            "Estimated bytes of a database's names and values, in the groups that this node leads.")
+        .labelNames("group", "database")
+        .callback(this::reportSizes)
+        .register(registry);
+    GaugeWithCallback.builder()
+        .name("raftwood_redis_database_limit_bytes")
+        .help("The size limit of a database; 0 if it has none.")
+        .labelNames("database", "policy")
+        .callback(
+            callback ->
+                shown()
+                    .forEach(
+                        database -> {
+                          DatabaseLimit limit = node.gate().limitOf(database);
+                          callback.call(
+                              (double) limit.bytes(),
+                              Integer.toString(database),
+                              limit.policy().token());
+                        }))
+        .register(registry);
+    CounterWithCallback.builder()
+        .name("raftwood_redis_evicted_keys_total")
+        .help("Keys that this node has evicted as a leader.")
+        .labelNames("database")
+        .callback(
+            callback ->
+                shown()
+                    .forEach(
+                        database ->
+                            callback.call(
+                                (double) node.evictor().evicted(database),
+                                Integer.toString(database))))
+        .register(registry);
+  }
+
+  private IntStream shown() {
+    return IntStream.range(0, KvLimits.DATABASES)
+        .filter(
+            database ->
+                database == 0
+                    || node.gate().limitOf(database).isSet()
+                    || node.evictor().evicted(database) > 0);
+  }
+
+  private List<EvictionHost.Group> led() {
+    return node.groups().stream()
+        .filter(group -> group.replica().filter(EvictionHost.Replica::leads).isPresent())
+        .toList();
+  }
+
+  private void reportSizes(GaugeWithCallback.Callback callback) {
+    if (due.passed() && refreshing.compareAndSet(false, true)) {
+      Daemons.start("database-sizes", this::refresh);
+    }
+    for (EvictionHost.Group group : led()) {
+      Map<Integer, Long> bytes = new TreeMap<>();
+      sizes
+          .getOrDefault(group.name(), List.of())
+          .forEach(size -> bytes.put(size.database(), size.bytes()));
+      shown()
+          .forEach(
+              database ->
+                  node.evictor()
+                      .board()
+                      .bytes(database, group.name())
+                      .ifPresent(running -> bytes.put(database, running)));
+      bytes.forEach(
+          (database, size) -> callback.call(size.doubleValue(), group.name(), database.toString()));
+    }
+  }
+
+  private void refresh() {
+    try {
+      Map<String, List<DatabaseSize>> measured = new HashMap<>();
+      for (EvictionHost.Group group : led()) {
+        EvictionHost.Replica replica = group.replica().orElseThrow();
+        measured.put(group.name(), DatabaseSize.of(replica.rows(), replica.ownership()));
+      }
+      sizes = measured;
+    } catch (TabletClosedException e) {
+      // A replica has stopped; the next refresh goes without it.
+    } finally {
+      due = Deadline.after(REFRESH);
+      refreshing.set(false);
+    }
+  }
+}

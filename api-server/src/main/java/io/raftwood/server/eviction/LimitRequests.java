@@ -1,0 +1,128 @@
+package io.raftwood.server.eviction;
+
+import io.raftwood.admin.LimitAdmin;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.growth.Census;
+import io.raftwood.cluster.growth.DatabaseUsage;
+import io.raftwood.cluster.machine.LimitMachine;
+import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.eviction.EvictionHost;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.config.Units;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Checks an operator's limits, and stores them. Queries run on {@code executor}. */
+public record LimitRequests(
+    NodeEviction node,
+    Supplier<CompletableFuture<Census>> census,
+    RequestRouter router,
+    Executor executor)
+    implements LimitAdmin {
+  /** A census sees all objects of a smaller part, and is more recent. */
+  private static final long REFINED_KEYS_MIN = 10_000;
+
+  @Override
+  public CompletableFuture<List<DatabaseLimit>> all() {
+    return node.limits(ReadConsistency.LINEARIZABLE)
+        .exceptionallyCompose(failure -> node.limits(ReadConsistency.LOCAL));
+  }
+
+  @Override
+  public Census refine(Census taken) {
+    return new Census(
+        taken.map(), taken.usages().stream().map(this::refine).toList(), taken.unavailable());
+  }
+
+  private DatabaseUsage refine(DatabaseUsage part) {
+    return node.evictor()
+        .board()
+        .bytes(part.database(), part.group())
+        .filter(bytes -> part.keys() >= REFINED_KEYS_MIN)
+        .map(bytes -> new DatabaseUsage(part.database(), part.group(), part.keys(), bytes))
+        .orElse(part);
+  }
+
+  @Override
+  public CompletableFuture<Void> set(
+      int database, DatabaseLimit limit, boolean force, Deadline deadline) {
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor);
+    CompletableFuture<Void> passed = CompletableFuture.completedFuture(null);
+    return (database == 0 && limit.evicts() ? requireFlushable(options) : passed)
+        .thenCompose(done -> force || !limit.isSet() ? passed : requireRoom(database, limit))
+        .thenCompose(
+            done -> router.write(ClusterMap.META_GROUP, LimitMachine.set(database, limit), options))
+        .thenCompose(done -> node.catchUp());
+  }
+
+  private CompletableFuture<Void> requireFlushable(RequestOptions options) {
+    return node.allowsFlush()
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> isRedisAlone(options))
+        .thenAccept(
+            flushable -> {
+              if (!flushable) {
+                throw new PlanRefusedException(
+                    "database 0 evicts only where it may be flushed: use one of 1 to 15, or set"
+                        + " redis.allow-flush to true, which lets keys of the hustdb API go too");
+              }
+            });
+  }
+
+  private CompletableFuture<Boolean> isRedisAlone(RequestOptions options) {
+    CompletableFuture<Boolean> alone = CompletableFuture.completedFuture(true);
+    for (EvictionHost.Group group : node.groups()) {
+      alone =
+          alone.thenCompose(
+              before ->
+                  router
+                      .read(group.slots().from(), EvictionMachine.MARK_QUERY, options)
+                      .thenApply(mark -> before && mark.value().isEmpty()));
+    }
+    return alone;
+  }
+
+  /** A full cache is always slightly above its limit, which must not refuse a repeated request. */
+  private CompletableFuture<Void> requireRoom(int database, DatabaseLimit limit) {
+    return census
+        .get()
+        .thenAcceptBoth(
+            all(),
+            (taken, limits) -> {
+              if (!limits.get(database).equals(limit)) {
+                requireRoom(refine(taken), database, limit);
+              }
+            });
+  }
+
+  private static void requireRoom(Census census, int database, DatabaseLimit limit) {
+    if (!census.unavailable().isEmpty()) {
+      throw new PlanRefusedException(
+          "the size of database %d is unknown, since %s is unavailable; --force sets the limit anyway"
+              .formatted(database, census.unavailable().get(0)));
+    }
+    long size = census.of(database).stream().mapToLong(DatabaseUsage::bytes).sum();
+    if (size > limit.bytes()) {
+      String excess = Units.roundBytes(size - limit.bytes());
+      String effect =
+          switch (limit.policy()) {
+            case NOEVICTION -> "writes would be refused until " + excess + " are removed";
+            case ALLKEYS_LRU -> excess + " would be evicted";
+            case VOLATILE_LRU -> "up to " + excess + " of keys with an expiry would be evicted";
+          };
+      throw new PlanRefusedException(
+          "database %d has about %s, so %s; --force sets the limit anyway"
+              .formatted(database, Units.roundBytes(size), effect));
+    }
+  }
+}

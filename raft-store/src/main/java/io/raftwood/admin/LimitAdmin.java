@@ -1,0 +1,24 @@
+package io.raftwood.admin;
+
+import io.raftwood.cluster.growth.Census;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.raft.Deadline;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The size limits of Redis databases. Thread-safe; no method blocks. */
+public interface LimitAdmin {
+  /** The limit of each database; while the meta group is unavailable, as this node last knew it. */
+  CompletableFuture<List<DatabaseLimit>> all();
+
+  /** {@code census} with the leaders' running estimates, where those are better. */
+  Census refine(Census census);
+
+  /**
+   * Sets or lifts a limit; safe to repeat. Fails with {@link
+   * io.raftwood.cluster.placement.PlanRefusedException} if it is refused.
+   *
+   * @param force whether the limit may be below the database's size
+   */
+  CompletableFuture<Void> set(int database, DatabaseLimit limit, boolean force, Deadline deadline);
+}

@@ -1,0 +1,102 @@
+package io.raftwood.cluster.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.level.Feature;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Stores the size limits of the Redis databases in one row of the meta group. */
+public final class LimitMachine implements Machine {
+  public static final int FAMILY = 13;
+
+  /** The only query; {@link #LIMITS} reads its reply. */
+  public static final Query QUERY = new Query(FAMILY, Bytes.of(1));
+
+  /** A limit for each database. */
+  public static final Layout<List<DatabaseLimit>> LIMITS =
+      Layout.inFormat(1, f -> f.list(all -> all, DatabaseLimit.LAYOUT, KvLimits.DATABASES));
+
+  private static final Bytes KEY = Bytes.of(Keyspace.CLUSTER.tag(), 109);
+  private static final Layout<Update> UPDATE =
+      Layout.inFormat(
+          1,
+          f ->
+              new Update(
+                  f.count(Update::database, 0, KvLimits.DATABASES - 1),
+                  f.field(Update::limit, DatabaseLimit.LAYOUT)));
+
+  private record Update(int database, DatabaseLimit limit) {}
+
+  public static Command set(int database, DatabaseLimit limit) {
+    return Command.of(FAMILY, UPDATE.encode(new Update(database, limit)));
+  }
+
+  private static List<DatabaseLimit> read(StorageView meta) {
+    return meta.get(KEY)
+        .map(LIMITS::decode)
+        .orElse(Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE));
+  }
+
+  @Override
+  public int family() {
+    return FAMILY;
+  }
+
+  @Override
+  public int commandLevel(Bytes command) {
+    return Feature.DATABASE_LIMITS.level();
+  }
+
+  /** A limit is a remedy for full disks. */
+  @Override
+  public boolean adds(Bytes command) {
+    return false;
+  }
+
+  @Override
+  public boolean isMetered() {
+    return false;
+  }
+
+  /** A replica of the meta group cannot be taken out of service. */
+  @Override
+  public boolean failsFatally() {
+    return true;
+  }
+
+  @Override
+  public Bytes apply(ApplyContext context, Bytes command) {
+    Update update;
+    try {
+      update = UPDATE.decode(command);
+    } catch (MalformedBytesException e) {
+      throw new CorruptEntryException("database limit: " + e.getMessage(), e);
+    }
+    List<DatabaseLimit> limits = new ArrayList<>(read(context.batch()));
+    limits.set(update.database(), update.limit());
+    context.batch().put(KEY, LIMITS.encode(limits));
+    return Bytes.EMPTY;
+  }
+
+  /** A node asks only its own replica, so this needs no feature level. */
+  @Override
+  public Bytes query(QueryContext context, Bytes query) {
+    if (!query.equals(QUERY.payload())) {
+      throw new MalformedBytesException("database limits have no such query");
+    }
+    return LIMITS.encode(read(context.view()));
+  }
+}

@@ -1,0 +1,181 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.Catalogue;
+import io.raftwood.kv.row.ForeignRows;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Estimates the bytes of a database in one group. Strings are counted, but no row counts the bytes
+ * of elements. So this walks over the objects' heads, in steps, and draws a sample that is
+ * stratified by type and length. Large objects are kept by name: one of them can outweigh all
+ * others, and go at once. Not thread-safe.
+ */
+public final class SizeSurvey {
+  private static final int LARGE_MAX = 64;
+  private static final int LARGE_ELEMENTS = 1024;
+  private static final long LARGE_BYTES = 256 << 10;
+
+  /** A stratum is rare up to this many objects; a large one among them stands for no others. */
+  private static final int RARE = 16;
+
+  /** Objects that were added after the walk may be of another kind, so it extrapolates little. */
+  private static final double GROWTH_MAX = 1.25;
+
+  /** Low, since too high an estimate would evict keys. */
+  private static final int UNSEEN_ELEMENT_BYTES = 8;
+
+  private static final double DRIFT_MAX = 0.05;
+
+  private final int density;
+  private final Map<Integer, Stratum> strata = new TreeMap<>();
+  private final List<Large> large = new ArrayList<>();
+  private KeyRange ahead = ObjectKeys.heads(SlotRange.ALL);
+  private boolean complete;
+
+  /** These three leave out the large objects. */
+  private long objects;
+
+  private long elements;
+  private long nameBytes;
+
+  private record Large(Bytes head, long created, double bytesPerElement) {}
+
+  /** The bytes of the large objects now, and the counts of the others. */
+  private record Present(double largeBytes, long objects, long elements) {}
+
+  private static final class Stratum {
+    private long objects;
+    private long elements;
+    private long nextSampled;
+    private long sampledElements;
+    private long sampledBytes;
+
+    double bytes() {
+      return (double) sampledBytes / Math.max(1, sampledElements) * elements;
+    }
+  }
+
+  /** Samples the first {@code density} objects of each stratum, and then ever fewer. */
+  public SizeSurvey(int density) {
+    this.density = density;
+  }
+
+  /** Walks on for about {@code workMax} steps of a cursor; returns how many it took. */
+  public long advance(StorageView database, Ownership ownership, long workMax) {
+    Catalogue.Objects all = Catalogue.objects(database);
+    complete |= all.count() == 0;
+    if (complete) {
+      return 0;
+    }
+    long largeFrom = Math.max(LARGE_ELEMENTS, all.elements() / LARGE_MAX);
+    long work = 0;
+    try (StorageCursor heads = database.scan(ahead)) {
+      while (heads.next()) {
+        Bytes head = heads.key();
+        if (work >= workMax) {
+          ahead = new KeyRange(head, ahead.to());
+          return work;
+        }
+        work += 1 + head.length() / 256;
+        if (!ForeignRows.isForeign(ownership, head)) {
+          work += visit(database, head, ObjectRow.decode(heads.value()), largeFrom);
+        }
+      }
+    }
+    complete = true;
+    return work;
+  }
+
+  private long visit(StorageView database, Bytes head, ObjectRow object, long largeFrom) {
+    int magnitude = Long.numberOfLeadingZeros(object.size()) / 2;
+    Stratum stratum =
+        strata.computeIfAbsent(
+            object.type().number() * Long.SIZE + magnitude, key -> new Stratum());
+    long work = 0;
+    if (stratum.objects >= stratum.nextSampled || object.size() >= largeFrom) {
+      ElementSample sample = new ElementSample(database, object);
+      long bytes = sample.objectBytes();
+      work = sample.work();
+      if (object.size() >= largeFrom
+          ? large.size() < 2 * LARGE_MAX
+          : bytes >= LARGE_BYTES && stratum.objects < RARE && large.size() < LARGE_MAX) {
+        large.add(new Large(head, object.created(), (double) bytes / object.size()));
+        return work;
+      }
+      stratum.sampledBytes += bytes;
+      stratum.sampledElements += object.size();
+      stratum.nextSampled = stratum.objects + 1 + stratum.objects / density;
+    }
+    stratum.objects++;
+    stratum.elements += object.size();
+    objects++;
+    elements += object.size();
+    nameBytes += ObjectKeys.name(head).length();
+    return work;
+  }
+
+  public boolean isComplete() {
+    return complete;
+  }
+
+  /** Whether the objects that it has seen are, on average, as long as all are. */
+  public boolean isRepresentative(StorageView database) {
+    Present now = present(database);
+    return isNear(now.elements(), (double) elements / Math.max(1, objects) * now.objects());
+  }
+
+  /** Whether the database has about the objects and elements that it has seen. */
+  public boolean isCurrent(StorageView database) {
+    Present now = present(database);
+    return isNear(now.objects(), (double) objects) && isNear(now.elements(), (double) elements);
+  }
+
+  private static boolean isNear(long actual, double expected) {
+    return Math.abs(actual - expected) <= DRIFT_MAX * actual;
+  }
+
+  /** The bytes of all names and values, scaled to what {@code database} has now. */
+  public long bytes(StorageView database) {
+    Present now = present(database);
+    double byObjects = (double) now.objects() / Math.max(1, objects);
+    double scale =
+        Math.min(
+            complete ? Math.min(GROWTH_MAX, byObjects) : byObjects,
+            (now.elements() + 1.0) / (elements + 1));
+    double seen = nameBytes + strata.values().stream().mapToDouble(Stratum::bytes).sum();
+    double unseen = Math.max(0, now.elements() - scale * elements) * UNSEEN_ELEMENT_BYTES;
+    return Catalogue.totals(database).keys().size()
+        + Math.round(now.largeBytes() + scale * seen + unseen);
+  }
+
+  private Present present(StorageView database) {
+    Catalogue.Objects all = Catalogue.objects(database);
+    long otherObjects = all.count();
+    long otherElements = all.elements();
+    double bytes = 0;
+    for (Large one : large) {
+      Optional<ObjectRow> row =
+          database
+              .get(one.head())
+              .map(ObjectRow::decode)
+              .filter(found -> found.created() == one.created());
+      if (row.isPresent()) {
+        otherObjects--;
+        otherElements -= row.get().size();
+        bytes += ObjectKeys.name(one.head()).length() + one.bytesPerElement() * row.get().size();
+      }
+    }
+    return new Present(bytes, Math.max(0, otherObjects), Math.max(0, otherElements));
+  }
+}

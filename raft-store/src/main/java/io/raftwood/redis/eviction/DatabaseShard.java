@@ -1,0 +1,104 @@
+package io.raftwood.redis.eviction;
+
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.row.Databases;
+import io.raftwood.kv.row.SharedMark;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.apply.Position;
+import io.raftwood.storage.StorageView;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What a group has of a limited database, at its leader. It lasts while the limit, the leadership
+ * and the group's slots do. Not thread-safe.
+ */
+final class DatabaseShard {
+  private final Id id;
+  private final EvictionHost host;
+  private final SizeMeter meter = new SizeMeter();
+  private final VictimPool pool;
+  private final EvictionShare share;
+  private CompletableFuture<Long> inFlight = CompletableFuture.completedFuture(0L);
+  private boolean idle;
+  private boolean mayEvict;
+  private long bytes;
+  private long leavingBytes;
+
+  record Id(String group, Ownership ownership, int database, DatabaseLimit limit) {}
+
+  DatabaseShard(Id id, EvictionHost host) {
+    this.id = id;
+    this.host = host;
+    this.share = new EvictionShare(id.limit());
+    this.pool =
+        new VictimPool(id.database(), id.limit().policy(), id.ownership().in(id.database()));
+  }
+
+  void measure(StorageView group) {
+    // Asked first: a size from before the last eviction must not lead to another.
+    idle = inFlight.isDone();
+    leavingBytes = idle ? 0 : leavingBytes;
+    bytes =
+        meter.measure(
+            Databases.in(id.database(), group),
+            id.ownership().in(id.database()),
+            Position.read(group).revision());
+    mayEvict =
+        id.database() != 0 || host.allowsFlush().orElseGet(() -> SharedMark.isRedisAlone(group));
+  }
+
+  UsageReport.Part part() {
+    return new UsageReport.Part(
+        id.group(),
+        id.ownership().epoch(),
+        id.database(),
+        Math.max(0, bytes - leavingBytes),
+        mayEvict);
+  }
+
+  /**
+   * Evicts this group's share of the excess.
+   *
+   * @param total the size of the database in all groups
+   * @return how many keys have gone
+   */
+  CompletableFuture<Long> evict(
+      EvictionHost.Replica replica, long total, RecentReads reads, long heapBytes) {
+    long wanted =
+        idle ? share.next(bytes, Databases.size(id.database(), replica.rows()), total) : 0;
+    VictimPool.Batch batch =
+        pool.choose(Databases.in(id.database(), replica.rows()), reads, wanted, heapBytes);
+    if (batch.victims().isEmpty()) {
+      return CompletableFuture.completedFuture(0L);
+    }
+    // While evictions fail, they must not keep the database open for writes.
+    leavingBytes = inFlight.isCompletedExceptionally() ? 0 : batch.bytes();
+    inFlight = propose(replica, batch.victims());
+    return inFlight.thenApply(
+        evicted -> {
+          if (evicted > 0 && batch.bytes() < wanted) {
+            host.hurry();
+          }
+          return evicted;
+        });
+  }
+
+  /** The limit is confirmed after the choice, so no key goes that was written after its end. */
+  private CompletableFuture<Long> propose(
+      EvictionHost.Replica replica, List<Eviction.Victim> victims) {
+    Command command =
+        new Eviction(id.database(), host.allowsFlush().orElse(false), victims)
+            .toCommand()
+            .routedBy(id.ownership().epoch());
+    return host.limits(ReadConsistency.LINEARIZABLE)
+        .thenCompose(
+            limits ->
+                limits.get(id.database()).equals(id.limit())
+                    ? replica.log().apply(command).thenApply(Eviction.RESULT::decode)
+                    : CompletableFuture.completedFuture(0L));
+  }
+}

@@ -1,0 +1,156 @@
+package io.raftwood.redis.eviction;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntToLongFunction;
+
+/**
+ * The limits as a node's Redis requests meet them. It says which writes must wait or be refused,
+ * and collects the keys that are read. Thread-safe; without a limit a request costs a volatile
+ * read.
+ */
+public final class LimitGate {
+  /** How long writes wait for eviction. After that they are refused until it has caught up. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private final Duration patience;
+  private final LongAdder evicted = new LongAdder();
+  private volatile List<DatabaseLimit> limits =
+      Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE);
+  private volatile SlotRule rule = SlotRule.WHOLE_NAME;
+  private volatile Optional<PendingReads> reads = Optional.empty();
+  private volatile Map<Integer, Full> full = Map.of();
+
+  /**
+   * A database that takes no more data.
+   *
+   * @param waited completes when there is room again, or waiting for it has become pointless
+   */
+  public record Full(int database, CompletableFuture<Void> waited) {
+    /** Begins as Redis' error does, which some clients look for. */
+    public RedisReply error() {
+      return new RedisReply.Error(
+          "OOM",
+          "command not allowed when used memory > 'maxmemory': database "
+              + database
+              + " is at its limit");
+    }
+  }
+
+  public LimitGate() {
+    this(PATIENCE);
+  }
+
+  LimitGate(Duration patience) {
+    this.patience = patience;
+  }
+
+  public DatabaseLimit limitOf(int database) {
+    return limits.get(database);
+  }
+
+  /** The keys that the cluster has evicted since this node started, as far as it has heard. */
+  public long evictedKeys() {
+    return evicted.sum();
+  }
+
+  /** The full database to which {@code command} may add data, if there is one. */
+  public Optional<Full> obstacle(RedisCommand command) {
+    if (full.isEmpty() || !command.writes() || command.has(CommandFlag.NO_DATABASE)) {
+      return Optional.empty();
+    }
+    if (command instanceof RedisTransaction transaction) {
+      return transaction.calls().stream().flatMap(call -> obstacle(call).stream()).findFirst();
+    }
+    int target =
+        command instanceof GenericCommand generic
+            ? Footprint.targetOf(
+                generic.flags(), generic.invocation().arguments(), generic.database())
+            : command.database();
+    return target == command.database() && command.has(CommandFlag.ALLOWED_WHEN_FULL)
+        ? Optional.empty()
+        : Optional.ofNullable(full.get(target));
+  }
+
+  /** Whether a write with this {@code deadline} should wait for eviction. */
+  public boolean isWorthWaiting(Full obstacle, Deadline deadline) {
+    return !obstacle.waited().isDone() && deadline.remainingNanos() > patience.toNanos();
+  }
+
+  /** Notes the keys that {@code command} may read. A plain write shows in its key's revision. */
+  public void touch(RedisCommand command) {
+    if (reads.isEmpty()) {
+      return;
+    }
+    if (command instanceof RedisTransaction transaction) {
+      transaction.calls().forEach(this::touch);
+    } else if (limitOf(command.database()).evicts()
+        && (!command.has(CommandFlag.STORES_ARGUMENTS) || command.repliesWithValue())) {
+      touch(command.database(), RedisTransaction.keys(command));
+    }
+  }
+
+  /** Notes that {@code keys} are read. */
+  public void touch(int database, List<Bytes> keys) {
+    Optional<PendingReads> pending = reads;
+    if (pending.isPresent() && limitOf(database).evicts()) {
+      for (Bytes key : keys) {
+        pending.get().add(RecentReads.hash(database, key), rule.slotOf(database, key));
+      }
+    }
+  }
+
+  List<Long> drainReads() {
+    return reads.map(PendingReads::drain).orElse(List.of());
+  }
+
+  void countEvicted(long keys) {
+    evicted.add(keys);
+  }
+
+  /** For one thread. */
+  void update(List<DatabaseLimit> next, SlotRule slotRule, IntToLongFunction sizes) {
+    boolean evicts = next.stream().anyMatch(DatabaseLimit::evicts);
+    Map<Integer, Full> before = new HashMap<>(full);
+    Map<Integer, Full> now = new HashMap<>();
+    for (int database = 0; database < next.size(); database++) {
+      DatabaseLimit limit = next.get(database);
+      if (limit.isFullAt(sizes.applyAsLong(database))) {
+        boolean same = before.containsKey(database) && limit.equals(limitOf(database));
+        now.put(database, same ? before.remove(database) : new Full(database, waitUnder(limit)));
+      }
+    }
+    rule = slotRule;
+    if (evicts != reads.isPresent()) {
+      reads = evicts ? Optional.of(new PendingReads()) : Optional.empty();
+    }
+    full = now;
+    limits = next;
+    before.values().forEach(ended -> ended.waited().complete(null));
+  }
+
+  private CompletableFuture<Void> waitUnder(DatabaseLimit limit) {
+    return limit.evicts()
+        ? new CompletableFuture<Void>()
+            .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+        : CompletableFuture.completedFuture(null);
+  }
+}

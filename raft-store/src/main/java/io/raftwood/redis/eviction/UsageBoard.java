@@ -1,0 +1,63 @@
+package io.raftwood.redis.eviction;
+
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.KvLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The latest size of each limited database in each group. In doubt it counts too little, which
+ * loses no key. Changed by one thread, read by any.
+ */
+public final class UsageBoard {
+  /** Outlasts an election. */
+  private static final Duration VALIDITY = Duration.ofSeconds(15);
+
+  private final List<Map<String, Heard>> databases =
+      Stream.<Map<String, Heard>>generate(ConcurrentHashMap::new)
+          .limit(KvLimits.DATABASES)
+          .toList();
+
+  private record Heard(UsageReport.Part part, long nanos) {}
+
+  void put(UsageReport.Part part, long nanos) {
+    databases.get(part.database()).put(part.group(), new Heard(part, nanos));
+  }
+
+  /** Forgets old sizes. One from before a split would count the child's keys twice. */
+  void prune(List<DatabaseLimit> limits, List<EvictionHost.Group> groups, long nanos) {
+    Map<String, Integer> epochs =
+        groups.stream()
+            .collect(Collectors.toMap(EvictionHost.Group::name, EvictionHost.Group::slotEpoch));
+    for (Map<String, Heard> parts : databases) {
+      parts
+          .values()
+          .removeIf(
+              heard ->
+                  !limits.get(heard.part().database()).isSet()
+                      || nanos - heard.nanos() > VALIDITY.toNanos()
+                      || heard.part().slotEpoch()
+                          < epochs.getOrDefault(heard.part().group(), Integer.MAX_VALUE));
+    }
+  }
+
+  /** Empty unless the database has a limit, and the group's leader has reported lately. */
+  public Optional<Long> bytes(int database, String group) {
+    return Optional.ofNullable(databases.get(database).get(group))
+        .map(heard -> heard.part().bytes());
+  }
+
+  long bytes(int database) {
+    return databases.get(database).values().stream().mapToLong(heard -> heard.part().bytes()).sum();
+  }
+
+  /** If only some groups evicted, they would lose all their keys to make room for the others. */
+  boolean mayEvict(int database) {
+    return databases.get(database).values().stream().allMatch(heard -> heard.part().mayEvict());
+  }
+}

@@ -1,0 +1,101 @@
+package io.raftwood.redis.eviction;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.EvictionPolicy;
+import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.object.ElementSample;
+import io.raftwood.kv.object.ObjectRow;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.Ownership;
+import io.raftwood.storage.StorageView;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Approximates LRU: the least recently used fifth of each sample may go. Not thread-safe. */
+final class VictimPool {
+  private static final int SAMPLED_PER_VICTIM = 5;
+  private static final int NAME_BYTES_MAX = 128 << 10;
+
+  /** Bounds the reading that tells the sizes of a batch's objects. */
+  private static final long WORK_MAX = 100_000;
+
+  /** The pause after a search of all keys has found none. */
+  private static final int REST_ROUNDS = 10;
+
+  private final int database;
+  private final KeySampler sampler;
+  private final Deque<Candidate> pool = new ArrayDeque<>();
+  private int rest;
+  private long workLeft;
+
+  private record Candidate(KeySampler.Key key, long lastUse) {}
+
+  /** The keys for one command, and their estimated size. */
+  record Batch(List<Eviction.Victim> victims, long bytes) {}
+
+  VictimPool(int database, EvictionPolicy policy, Ownership ownership) {
+    this.database = database;
+    this.sampler = new KeySampler(database, policy, ownership);
+  }
+
+  /** Chooses keys of {@code wanted} bytes, or as many as one round may. */
+  Batch choose(StorageView rows, RecentReads reads, long wanted, long heapBytes) {
+    rest = Math.max(0, rest - 1);
+    workLeft = WORK_MAX;
+    sampler.beginRound(heapBytes);
+    Map<Bytes, Eviction.Victim> chosen = new LinkedHashMap<>();
+    long bytes = 0;
+    long nameBytes = 0;
+    while (bytes < wanted
+        && chosen.size() < Eviction.VICTIMS_MAX
+        && nameBytes < NAME_BYTES_MAX
+        && workLeft > 0
+        && refill(rows, reads, chosen.keySet())) {
+      Candidate next = pool.removeFirst();
+      KeySampler.Key key = next.key();
+      if (lastUse(key, reads) <= next.lastUse()) {
+        chosen.put(key.name(), new Eviction.Victim(key.name(), key.modRevision()));
+        nameBytes += key.name().length();
+        bytes += key.name().length() + valueBytes(rows, key);
+      }
+    }
+    return new Batch(List.copyOf(chosen.values()), bytes);
+  }
+
+  /** Returns whether there is a candidate. */
+  private boolean refill(StorageView rows, RecentReads reads, Set<Bytes> chosen) {
+    if (pool.isEmpty() && rest == 0) {
+      Optional<List<KeySampler.Key>> sample = sampler.next(rows);
+      List<KeySampler.Key> keys = sample.orElse(List.of());
+      rest = sample.isPresent() && keys.isEmpty() ? REST_ROUNDS : 0;
+      keys.stream()
+          .filter(key -> !chosen.contains(key.name()))
+          .map(key -> new Candidate(key, lastUse(key, reads)))
+          .sorted(Comparator.comparingLong(Candidate::lastUse))
+          .limit(1 + keys.size() / SAMPLED_PER_VICTIM)
+          .forEachOrdered(pool::add);
+    }
+    return !pool.isEmpty();
+  }
+
+  private long lastUse(KeySampler.Key key, RecentReads reads) {
+    return Math.max(key.modRevision(), reads.revisionOf(RecentReads.hash(database, key.name())));
+  }
+
+  private long valueBytes(StorageView rows, KeySampler.Key key) {
+    if (key.valueLength() >= 0) {
+      return key.valueLength();
+    }
+    Optional<ElementSample> sample =
+        rows.get(ObjectKeys.head(key.name()))
+            .map(head -> new ElementSample(rows, ObjectRow.decode(head)));
+    workLeft -= sample.map(ElementSample::work).orElse(0L);
+    return sample.map(ElementSample::objectBytes).orElse(0L);
+  }
+}

@@ -1,0 +1,227 @@
+package io.raftwood.redis.eviction;
+
+import static io.raftwood.kv.EvictionPolicy.ALLKEYS_LRU;
+import static io.raftwood.kv.EvictionPolicy.NOEVICTION;
+import static io.raftwood.kv.EvictionPolicy.VOLATILE_LRU;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.Event;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.cluster.machine.LimitMachine;
+import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.row.Catalogue;
+import io.raftwood.redis.RedisReply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which keys go at a limit, which stay, and which writes are refused. */
+class EvictorTest {
+  /** With a name of six bytes, a string has 100. */
+  private static final String VALUE = "v".repeat(94);
+
+  private final LimitedNode node = new LimitedNode();
+
+  @Test
+  void withoutALimitNothingIsRecordedOrSent() {
+    node.repeat(1, 10, "set k# v");
+    node.rounds(1);
+    node.repeat(1, 10, "get k#");
+    node.rounds(1);
+    assertThat(node.sent).isEmpty();
+    assertThat(node.memory.used()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"set k# ", "hset k# f ", "sadd k# ", "zadd k# 1 ", "rpush k# ", "xadd k# * f "})
+  void keysOfAnyTypeGoWithAnEventUnlessTheyWereRead(String write) {
+    node.limit(1, 1 << 20, ALLKEYS_LRU);
+    node.rounds(1);
+    node.repeat(2, 100, write + VALUE);
+    node.repeat(1, 100, write + VALUE);
+    node.repeat(1, 10, "type k#");
+    List<Event> events = new ArrayList<>();
+    node.redis.onEvents(events::addAll);
+    node.limit(1, 5000, ALLKEYS_LRU);
+    node.rounds(3);
+
+    assertThat(node.keys(1)).isBetween(38L, 50L);
+    assertThat(node.keys(2)).isEqualTo(100);
+    assertThat(node.matching(1, "k100[09]?")).isEqualTo(20);
+    assertThat(node.gate.evictedKeys()).isEqualTo(100 - node.keys(1));
+    assertThat(events)
+        .hasSize(100 - (int) node.keys(1))
+        .allMatch(
+            event ->
+                event instanceof KeyEvent key
+                    && key.name() == EventName.EVICTED
+                    && key.database() == 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 2500})
+  void volatileLruKeepsKeysWithoutAnExpiryAndThenRefusesWrites(int expiring) {
+    node.repeat(1, 50, "set p# " + VALUE);
+    node.call(1, "hset partly f v");
+    node.call(1, "hexpire partly 100 fields 1 f");
+    node.repeat(1, expiring, "setex e# 100 " + VALUE);
+    node.limit(1, 1000, VOLATILE_LRU);
+    node.rounds(30);
+    assertThat(node.keys(1)).isEqualTo(51).isEqualTo(node.matching(1, "p*"));
+    assertFull(node.call(1, "rpush queue job"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"append k# ", "rpush k# "})
+  void aKeyThatIsWrittenAfterItWasChosenStays(String write) {
+    node.repeat(1, 10, write + VALUE);
+    chooseAll(1);
+    node.repeat(1, 3, write + VALUE);
+    node.confirmation.complete(null);
+    assertThat(node.keys(1)).isEqualTo(3);
+  }
+
+  @Test
+  void aLimitThatWasLiftedMeanwhileEvictsNothing() {
+    node.repeat(1, 10, "set k# v");
+    chooseAll(1);
+    node.limit(1, 0, NOEVICTION);
+    node.confirmation.complete(null);
+    node.rounds(1);
+    assertThat(node.keys(1)).isEqualTo(10);
+    assertThat(node.memory.used()).isZero();
+  }
+
+  @Test
+  void theMarkIsCheckedAtApplyAndTablesAndCheckpointsAlwaysStay() {
+    node.repeat(0, 10, "set k# v");
+    node.call(0, "set raftwood-follow:a 1");
+    RecordId field = new RecordId(RecordKind.HASH_FIELD, Bytes.utf8("table"), Bytes.utf8("f"));
+    put(field);
+    chooseAll(0);
+    put(RecordId.key(Bytes.utf8("hustdb")));
+    node.confirmation.complete(null);
+    node.rounds(2);
+    assertThat(node.keys(0)).isEqualTo(12);
+
+    node.allowFlush = Optional.of(true);
+    node.rounds(2);
+    assertThat(node.keys(0)).isOne().isEqualTo(node.matching(0, "raftwood-follow:*"));
+    assertThat(Catalogue.totals(node.redis.tablet()).hashes().count()).isOne();
+  }
+
+  @Test
+  void databaseZeroEvictsOnlyIfAllGroupsMayBeFlushed() {
+    node.repeat(0, 10, "set k# " + VALUE);
+    node.limit(0, 500, ALLKEYS_LRU);
+    node.allowFlush = Optional.of(false);
+    node.rounds(1);
+    node.allowFlush = Optional.empty();
+    hear(new UsageReport.Part("data-1", 1, 0, 0, false));
+    assertThat(node.keys(0)).isEqualTo(10);
+    hear(new UsageReport.Part("data-1", 1, 0, 0, true));
+    assertThat(node.keys(0)).isEqualTo(5);
+  }
+
+  @Test
+  void aGroupEvictsItsShareAndIgnoresASizeFromBeforeASplit() {
+    node.repeat(1, 100, "set k# " + VALUE);
+    node.limit(1, 20_000, ALLKEYS_LRU);
+    hear(new UsageReport.Part("data-1", 0, 1, 30_000, true));
+    assertThat(node.keys(1)).isEqualTo(100);
+    hear(new UsageReport.Part("data-1", 1, 1, 30_000, true));
+    assertThat(node.keys(1)).isEqualTo(50);
+  }
+
+  @Test
+  void aGroupEvictsMoreThanItsShareOnlyIfTheOthersStopShrinking() {
+    node.repeat(1, 100, "set k# " + VALUE);
+    node.limit(1, 20_000, ALLKEYS_LRU);
+    for (int bytes = 30_000; bytes >= 18_000; bytes -= 500) {
+      hear(new UsageReport.Part("data-1", 1, 1, bytes, true));
+    }
+    assertThat(node.keys(1)).isEqualTo(50);
+    node.rounds(100);
+    assertThat(node.keys(1)).isEqualTo(20);
+  }
+
+  @Test
+  void aWriterThatOutrunsEvictionWaitsForIt() {
+    node.repeat(1, 10, "set k# " + VALUE);
+    chooseAll(1);
+    node.call(1, "set more " + VALUE);
+    node.rounds(1);
+    CompletableFuture<RedisReply> write = node.send(1, "set late v", Duration.ofDays(1));
+    assertThat(write).isNotDone();
+    node.confirmation.complete(null);
+    node.rounds(1);
+    assertThat(write).isCompletedWithValue(RedisReply.OK);
+  }
+
+  @Test
+  void noevictionStopsProducersAndLetsWorkersDrain() {
+    String job = "j".repeat(100_000);
+    node.repeat(1, 3, "rpush queue " + job);
+    node.limit(1, 250_000, NOEVICTION);
+    node.rounds(2);
+    assertFull(node.call(1, "rpush queue job"));
+    assertFull(node.call(1, "set result " + job));
+    assertFull(node.call(1, "eval redis.call('rpush','queue','job') 0"));
+    assertThat(node.call(2, "set other " + job)).isEqualTo(RedisReply.OK);
+    assertFull(node.call(2, "copy other other db 1"));
+    assertFull(node.call(2, "move other 1"));
+
+    assertThat(node.call(1, "lpop queue")).isInstanceOf(RedisReply.Bulk.class);
+    assertThat(node.call(1, "set result " + job)).isEqualTo(RedisReply.OK);
+    node.call(1, "del result");
+    node.rounds(1);
+    assertThat(node.call(1, "rpush queue job")).isEqualTo(new RedisReply.Number(3));
+  }
+
+  @Test
+  void theFormatsAreFixed() {
+    assertThat(
+            new Eviction(2, true, List.of(new Eviction.Victim(Bytes.utf8("k"), 7)))
+                .toCommand()
+                .payload()
+                .toHex())
+        .isEqualTo("01020101016b07");
+    assertThat(LimitMachine.set(3, new DatabaseLimit(5, VOLATILE_LRU)).payload().toHex())
+        .isEqualTo("01030502");
+    UsageReport report =
+        new UsageReport(List.of(new UsageReport.Part("g", 2, 3, 4, true)), 5, List.of(6L));
+    assertThat(UsageReport.LAYOUT.encode(report).toHex())
+        .isEqualTo("010101670203040105010000000000000006");
+  }
+
+  private void chooseAll(int database) {
+    node.confirmation = new CompletableFuture<>();
+    node.limit(database, 1, ALLKEYS_LRU);
+    node.rounds(1);
+  }
+
+  private void hear(UsageReport.Part part) {
+    node.evictor.receive(UsageReport.LAYOUT.encode(new UsageReport(List.of(part), 0, List.of())));
+    node.rounds(1);
+  }
+
+  private void put(RecordId id) {
+    node.redis.apply(new KvCommand.Put(id, Bytes.of(1), 0, 0));
+  }
+
+  private static void assertFull(RedisReply reply) {
+    assertThat(reply.toString()).contains("OOM", "database 1 is at its limit");
+  }
+}

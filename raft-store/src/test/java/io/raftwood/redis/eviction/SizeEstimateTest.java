@@ -1,0 +1,70 @@
+package io.raftwood.redis.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.raftwood.kv.EvictionPolicy;
+import io.raftwood.kv.machine.DatabaseSize;
+import io.raftwood.raft.Ownership;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Both the census and a leader's running estimate are within a fifth for skewed mixes. */
+class SizeEstimateTest {
+  private final LimitedNode node = new LimitedNode();
+
+  @Test
+  void smallHashesBesideOneHugeSet() {
+    node.repeat(1, 3000, "hset h# f " + "v".repeat(193));
+    assertSize(600_000);
+    node.repeat(
+        1,
+        300,
+        IntStream.range(100, 200)
+            .mapToObj(i -> "#:" + i)
+            .collect(Collectors.joining(" ", "sadd huge ", "")));
+    node.rounds(1);
+    assertThat(node.evictor.board().bytes(1)).isLessThan(1_000_000);
+    assertSize(870_000);
+  }
+
+  @Test
+  void aShortListOfLargeValuesCountsAndItsEvictionShowsAtOnce() {
+    node.repeat(1, 20, "rpush heavy " + "v".repeat(100_000));
+    node.repeat(1, 2000, "sadd s# a b c d");
+    assertSize(2_020_000);
+    node.limit(1, 100_000, EvictionPolicy.ALLKEYS_LRU);
+    node.rounds(5);
+    assertThat(node.keys(1)).isEqualTo(2000);
+  }
+
+  @Test
+  void hashesWithOneLargeFieldAmongMany() {
+    node.repeat(
+        1,
+        100,
+        IntStream.range(10, 50)
+            .mapToObj(i -> i + " v")
+            .collect(Collectors.joining(" ", "hset h# ", " body " + "v".repeat(9870))));
+    assertSize(1_000_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rpush queue ", "xadd queue * f "})
+  void aQueueWhoseNewerJobsAreLarger(String push) {
+    node.repeat(1, 500, push + "v");
+    node.repeat(1, 500, push + "v".repeat(2000));
+    assertSize(1_000_000);
+  }
+
+  private void assertSize(long bytes) {
+    assertThat(DatabaseSize.of(node.redis.tablet(), Ownership.INITIAL).get(0).bytes())
+        .isCloseTo(bytes, withinPercentage(20));
+    node.limit(1, 1L << 30, EvictionPolicy.NOEVICTION);
+    node.rounds(10);
+    assertThat(node.evictor.board().bytes(1)).isCloseTo(bytes, withinPercentage(20));
+  }
+}
