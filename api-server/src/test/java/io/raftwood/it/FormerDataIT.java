@@ -3,6 +3,7 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.alibaba.fastjson2.JSON;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.fixtures.FreePorts;
@@ -14,11 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -277,6 +281,31 @@ class FormerDataIT {
           .isEqualTo(lines(commit, AS_IMPORTED));
       assertRepliesStay(fixture, false);
       assertTaggedChangeable(fixture, false);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("fixtures")
+  void aBackupByDatabase(Fixture fixture) throws Exception {
+    String importing = "import " + copy(fixture.commit() + "/cluster.backup");
+    List<String> all = lines(fixture.commit(), AS_IMPORTED);
+    Map<Integer, List<String>> keys =
+        all.stream()
+            .filter(line -> line.matches("(?s)\\{\"kind\":\"(key|element|stream).*"))
+            .collect(Collectors.groupingBy(line -> JSON.parseObject(line).getIntValue("db")));
+    try (ProcessCluster cluster = ProcessCluster.start(oneNode(fixture), directory)) {
+      pid = cluster.process(0).pid();
+      CommandsHere commands = new CommandsHere(cluster);
+      Set<String> expected = new HashSet<>();
+      for (int database : keys.keySet()) {
+        commands.run(importing + " --from-database " + database).ok();
+        expected.addAll(keys.get(database));
+        assertThat(exported(commands, "").stream().map(AS_IMPORTED).toList())
+            .isEqualTo(all.stream().filter(expected::contains).toList());
+      }
+      commands.run(importing + " --overwrite").ok();
+      assertThat(exported(commands, "").stream().map(AS_IMPORTED).toList()).isEqualTo(all);
+      assertRepliesStay(fixture, false);
     }
   }
 

@@ -68,6 +68,16 @@ public interface Archive {
    */
   Landing put(ApplyContext context, RestoreRule rule, Bytes item);
 
+  /** Divides {@code items} into the units for which {@code rule} decides. */
+  default List<List<Bytes>> units(RestoreRule rule, List<Bytes> items) {
+    return items.stream().map(List::of).toList();
+  }
+
+  /** Puts one of the {@link #units}. */
+  default Landing putUnit(ApplyContext context, RestoreRule rule, List<Bytes> unit) {
+    return put(context, rule, unit.get(0));
+  }
+
   /** Whether only Redis' clients have written the keys of database 0 among the items. */
   default boolean isRedisAlone(StorageView view) {
     return true;
@@ -80,6 +90,8 @@ public interface Archive {
   enum Landing {
     /** The item was written. */
     WRITTEN,
+    /** It was written in the place of a live record or key. */
+    REPLACED,
     /** The stored data is at least as new, and is kept. */
     KEPT,
     /** The item had expired; nothing changed. */

@@ -10,13 +10,14 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The {@link RestoreStore} that partitions items by slot and sends them to their groups. */
 public final class ReplicatedRestoreStore implements RestoreStore {
-  /** A command ends behind the item that reaches this: log entries stay small. */
+  /** A command ends behind the unit that reaches this: log entries stay small. */
   private static final int COMMAND_BYTES = 128 * 1024;
 
   private static final int COMMAND_ITEMS = 1000;
@@ -91,27 +92,32 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     if (!archive.allows(rule)) {
       throw new MalformedBytesException("items of family " + family + " by " + rule);
     }
+    List<List<Bytes>> units = archive.units(rule, items);
+    if (units.stream().anyMatch(unit -> unit.size() > RestoreCommand.KEY_ITEMS_MAX)) {
+      throw new MalformedBytesException("too many elements for one whole key");
+    }
     return divide(
         new Chunk(rule == RestoreRule.RESTORE ? id : NO_ID, rule, family, redisAlone),
-        items,
-        options);
+        units,
+        units.size() == 1 ? options : options.withKey(Optional.empty()));
   }
 
   private CompletableFuture<RestoreResult> divide(
-      Chunk chunk, List<Bytes> items, RequestOptions options) {
+      Chunk chunk, List<List<Bytes>> units, RequestOptions options) {
     if (client.groups().isEmpty()) {
       return unknownMap();
     }
     RequestOptions planned = options.plannedAt(client.slotEpoch());
 
     Archive archive = archive(chunk.family);
-    Map<String, List<Bytes>> byGroup =
-        items.stream()
+    Map<String, List<List<Bytes>>> byGroup =
+        units.stream()
             .collect(
-                Collectors.groupingBy(item -> client.groupOf(rule -> archive.slotOf(item, rule))));
+                Collectors.groupingBy(
+                    unit -> client.groupOf(rule -> archive.slotOf(unit.get(0), rule))));
     if (client.slotEpoch() != planned.plannedAt().orElseThrow()) {
       // Divided by two different maps, one list's items could land in two parts and be reordered.
-      return divide(chunk, items, options);
+      return divide(chunk, units, options);
     }
     return sum(
         byGroup.entrySet().stream()
@@ -124,15 +130,15 @@ public final class ReplicatedRestoreStore implements RestoreStore {
    * split, the items that are left are divided anew.
    */
   private CompletableFuture<RestoreResult> inTurn(
-      String group, Chunk chunk, List<Bytes> items, RequestOptions planned) {
-    int count = firstCommandItems(items);
-    List<Bytes> rest = items.subList(count, items.size());
-    return send(group, chunk.of(items.subList(0, count)), planned)
+      String group, Chunk chunk, List<List<Bytes>> units, RequestOptions planned) {
+    int count = firstCommandUnits(units);
+    List<List<Bytes>> rest = units.subList(count, units.size());
+    return send(group, chunk.of(units.subList(0, count)).withKey(planned.idempotencyKey()), planned)
         .<CompletableFuture<RestoreResult>>handle(
             (first, failure) -> {
               if (failure != null) {
                 return isOutdated(planned, failure)
-                    ? divide(chunk, items, planned)
+                    ? divide(chunk, units, planned)
                     : CompletableFuture.failedFuture(failure);
               }
               return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
@@ -142,12 +148,14 @@ public final class ReplicatedRestoreStore implements RestoreStore {
         .thenCompose(Function.identity());
   }
 
-  private static int firstCommandItems(List<Bytes> items) {
+  private static int firstCommandUnits(List<List<Bytes>> units) {
     int count = 0;
+    int items = 0;
     for (long bytes = 0;
-        bytes < COMMAND_BYTES && count < Math.min(items.size(), COMMAND_ITEMS);
+        bytes < COMMAND_BYTES && items < COMMAND_ITEMS && count < units.size();
         count++) {
-      bytes += items.get(count).length();
+      items += units.get(count).size();
+      bytes += units.get(count).stream().mapToLong(Bytes::length).sum();
     }
     return count;
   }
@@ -203,7 +211,8 @@ public final class ReplicatedRestoreStore implements RestoreStore {
 
   /** The fields shared by the commands of one call. */
   private record Chunk(Bytes id, RestoreRule rule, int family, boolean redisAlone) {
-    Command of(List<Bytes> items) {
+    Command of(List<List<Bytes>> units) {
+      List<Bytes> items = units.stream().flatMap(List::stream).toList();
       return command(new RestoreCommand.Put(id, rule, family, items, redisAlone));
     }
   }

@@ -24,6 +24,9 @@ public sealed interface RestoreCommand {
   /** Most items of one command. */
   int ITEMS_MAX = 4096;
 
+  /** Most elements that a node accepts as one whole key. */
+  int KEY_ITEMS_MAX = 1000;
+
   <R> R dispatch(Handler<R> handler);
 
   Bytes encode();

@@ -68,7 +68,8 @@ public final class RestoreMachine implements Machine {
   public DryRun dryRun(Bytes command) {
     return RestoreCommand.decode(command) instanceof RestoreCommand.Put put
         ? DryRun.firstThenEach(
-            put.items(), (scratch, item) -> archive(put.family()).put(scratch, put.rule(), item))
+            archive(put.family()).units(put.rule(), put.items()),
+            (scratch, unit) -> archive(put.family()).putUnit(scratch, put.rule(), unit))
         : DryRun.NONE;
   }
 
@@ -91,7 +92,9 @@ public final class RestoreMachine implements Machine {
   private int level(RestoreCommand.Put command) {
     Archive archive = archive(command.family());
     int least = command.redisAlone() ? Feature.SHARED_MARK.level() : FeatureLevel.FIRST;
-    return command.items().stream().mapToInt(archive::level).reduce(least, Math::max);
+    return command.items().stream()
+        .mapToInt(archive::level)
+        .reduce(Math.max(least, command.rule().level()), Math::max);
   }
 
   @Override
@@ -138,18 +141,20 @@ public final class RestoreMachine implements Machine {
             "items of family " + command.family() + " by " + command.rule());
       }
       long[] landed = new long[Archive.Landing.values().length];
-      for (Bytes item : command.items()) {
-        landed[archive.put(context, command.rule(), item).ordinal()]++;
+      for (List<Bytes> unit : archive.units(command.rule(), command.items())) {
+        landed[archive.putUnit(context, command.rule(), unit).ordinal()]++;
       }
       if (!command.redisAlone()) {
         archive.markShared(context, command.items());
       }
+      long replaced = landed[Archive.Landing.REPLACED.ordinal()];
       return new RestoreResult(
           RestoreResult.Status.DONE,
-          landed[Archive.Landing.WRITTEN.ordinal()],
+          landed[Archive.Landing.WRITTEN.ordinal()] + replaced,
           landed[Archive.Landing.KEPT.ordinal()],
           landed[Archive.Landing.EXPIRED.ordinal()],
-          landed[Archive.Landing.REFUSED.ordinal()]);
+          landed[Archive.Landing.REFUSED.ordinal()],
+          replaced);
     }
   }
 

@@ -13,9 +13,12 @@ import io.raftwood.bytes.MalformedBytesException;
  * @param kept items skipped because the stored data is at least as new
  * @param expired items that had expired
  * @param refused items whose table is of another kind
+ * @param replaced those of {@code written} that took the place of a live record or key
  */
-public record RestoreResult(Status status, long written, long kept, long expired, long refused) {
+public record RestoreResult(
+    Status status, long written, long kept, long expired, long refused, long replaced) {
   private static final int FORMAT = 1;
+  private static final int WITH_REPLACED = 2;
 
   /** How a command ended. */
   public enum Status {
@@ -28,7 +31,7 @@ public record RestoreResult(Status status, long written, long kept, long expired
 
   /** A result with all counts zero. */
   public static RestoreResult of(Status status) {
-    return new RestoreResult(status, 0, 0, 0, 0);
+    return new RestoreResult(status, 0, 0, 0, 0, 0);
   }
 
   /** The sum of both; the first status other than {@code DONE} wins. */
@@ -38,18 +41,20 @@ public record RestoreResult(Status status, long written, long kept, long expired
         written + other.written,
         kept + other.kept,
         expired + other.expired,
-        refused + other.refused);
+        refused + other.refused,
+        replaced + other.replaced);
   }
 
   public Bytes encode() {
-    return new ByteWriter(24)
-        .u8(FORMAT)
-        .u8(status.ordinal() + 1)
-        .varint(written)
-        .varint(kept)
-        .varint(expired)
-        .varint(refused)
-        .toBytes();
+    ByteWriter writer =
+        new ByteWriter(24)
+            .u8(replaced == 0 ? FORMAT : WITH_REPLACED)
+            .u8(status.ordinal() + 1)
+            .varint(written)
+            .varint(kept)
+            .varint(expired)
+            .varint(refused);
+    return (replaced == 0 ? writer : writer.varint(replaced)).toBytes();
   }
 
   /**
@@ -61,7 +66,7 @@ public record RestoreResult(Status status, long written, long kept, long expired
     ByteReader reader = new ByteReader(bytes);
     int format = reader.u8();
     int tag = reader.u8();
-    if (format != FORMAT || tag < 1 || tag > Status.values().length) {
+    if (format < FORMAT || format > WITH_REPLACED || tag < 1 || tag > Status.values().length) {
       throw new MalformedBytesException("restore result of format " + format + ", tag " + tag);
     }
     int max = Integer.MAX_VALUE;
@@ -71,7 +76,8 @@ public record RestoreResult(Status status, long written, long kept, long expired
             reader.count(max),
             reader.count(max),
             reader.count(max),
-            reader.count(max));
+            reader.count(max),
+            format == WITH_REPLACED ? reader.count(max) : 0);
     reader.expectEnd();
     return result;
   }

@@ -22,7 +22,8 @@ public interface RestoreStore {
       Bytes id, long revision, long clockMillis, RequestOptions options);
 
   /**
-   * Puts items, each into the group of its slot.
+   * Puts items, each into the group of its slot. An idempotency key counts only for a single unit,
+   * since it can stand for only one command.
    *
    * @param redisAlone whether only Redis' clients have written them
    * @throws io.raftwood.bytes.MalformedBytesException when something is no item of the family or

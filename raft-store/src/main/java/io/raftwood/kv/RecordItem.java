@@ -61,6 +61,10 @@ public record RecordItem(
     return new RecordItem(id, version, modRevision, expiryMillis, value);
   }
 
+  public boolean isExpiredAt(long clockMillis) {
+    return expiryMillis != 0 && expiryMillis <= clockMillis;
+  }
+
   /** The lowest {@link io.raftwood.level.FeatureLevel} of groups that may have this record. */
   public int level() {
     if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {

@@ -119,6 +119,9 @@ public enum Feature {
 
   /** A forwarded query can ask to be declined if it misses the caches. */
   CACHED_QUERIES(8),
+  /** An import can keep or replace whole keys, and counts what it replaces. */
+  WHOLE_KEY_IMPORTS(8),
+
   /** Scripts that were loaded, or have run again, outlast those that ran once. */
   KEPT_SCRIPTS(8),
 

@@ -1,8 +1,12 @@
 package io.raftwood.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.Command;
@@ -13,6 +17,7 @@ import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,9 +84,38 @@ class ReplicatedRestoreStoreTest {
     Splitting cluster = new Splitting(1);
     List<Bytes> items = items(2500);
     assertThat(cluster.store.put(ID, RestoreRule.IMPORT, 1, items, false, options).join())
-        .isEqualTo(new RestoreResult(RestoreResult.Status.DONE, 2500, 0, 0, 0));
+        .isEqualTo(new RestoreResult(RestoreResult.Status.DONE, 2500, 0, 0, 0, 0));
     assertThat(cluster.groups.get("parent").items(1 << 20)).hasSize(1000);
     assertThat(cluster.groups.get("child").items(1 << 20)).hasSize(1500);
+  }
+
+  private static List<Bytes> members(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                new ElementItem(
+                        ObjectType.SET,
+                        Bytes.utf8("{up}"),
+                        0,
+                        0,
+                        0,
+                        Bytes.utf8("m" + i),
+                        Bytes.EMPTY)
+                    .encode())
+        .toList();
+  }
+
+  @Test
+  void aWholeKeyIsNeverDividedBetweenCommands() {
+    Splitting cluster = new Splitting(1);
+    List<Bytes> tooMany = members(RestoreCommand.KEY_ITEMS_MAX + 1);
+    assertThatThrownBy(() -> cluster.store.put(ID, RestoreRule.KEEP, 1, tooMany, false, options))
+        .isInstanceOf(MalformedBytesException.class);
+    List<Bytes> items = new ArrayList<>(items(1000));
+    items.addAll(900, members(500));
+    assertThat(cluster.store.put(ID, RestoreRule.KEEP, 1, items, false, options).join().written())
+        .isEqualTo(1001);
+    assertThat(cluster.groups.get("parent").items(1 << 20)).hasSize(1400);
   }
 
   @Test

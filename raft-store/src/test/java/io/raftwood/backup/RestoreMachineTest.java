@@ -232,8 +232,11 @@ class RestoreMachineTest {
         new RestoreCommand.Put(ID, RestoreRule.RESTORE, 1, List.of(Bytes.of(7, 7), Bytes.of(8)));
     assertThat(put.encode()).isEqualTo(golden.get("put"));
     assertThat(RestoreCommand.decode(put.encode())).isEqualTo(put);
-    assertThat(new RestoreResult(Status.DONE, 300, 1, 0, 2).encode())
+    assertThat(new RestoreResult(Status.DONE, 300, 1, 0, 2, 0).encode())
         .isEqualTo(golden.get("result"));
+    RestoreResult replacing = new RestoreResult(Status.DONE, 300, 1, 0, 2, 7);
+    assertThat(replacing.encode()).isEqualTo(golden.get("result-replaced"));
+    assertThat(RestoreResult.decode(replacing.encode())).isEqualTo(replacing);
     assertThat(new ArchivePage(List.of(Bytes.of(7)), Optional.of(Bytes.of(9))).encode())
         .isEqualTo(golden.get("page"));
   }

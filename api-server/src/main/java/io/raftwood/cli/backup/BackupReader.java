@@ -30,8 +30,13 @@ final class BackupReader implements AutoCloseable {
   private final long size;
 
   BackupReader(Path file) throws IOException {
+    this(file, FileChannel.open(file, StandardOpenOption.READ));
+  }
+
+  /** Reads {@code in}, which messages call {@code file}. */
+  BackupReader(Path file, FileChannel in) throws IOException {
     this.file = file;
-    in = FileChannel.open(file, StandardOpenOption.READ);
+    this.in = in;
     size = in.size();
   }
 

@@ -15,6 +15,7 @@ public final class TransferProgress {
   private final ProgressLine line;
   private final double bytesPerSecond;
   private final long begin = System.nanoTime();
+  private long transferBegin = begin;
   private OptionalLong total = OptionalLong.empty();
   private OptionalLong totalItems = OptionalLong.empty();
   private long bytes;
@@ -39,6 +40,11 @@ public final class TransferProgress {
     total = OptionalLong.of(totalBytes);
   }
 
+  /** Leaves the time so far out of the rate, which would otherwise begin with a burst. */
+  public void limitFromNow() {
+    transferBegin = System.nanoTime();
+  }
+
   /** Sets an estimate of the total item count. */
   public void expectItems(long about) {
     totalItems = OptionalLong.of(about);
@@ -52,9 +58,9 @@ public final class TransferProgress {
   public void passed(String what, long moreBytes, long moreItems) {
     bytes += moreBytes;
     items += moreItems;
-    line.show(() -> text(what, seconds()));
+    line.show(() -> text(what, (System.nanoTime() - transferBegin) / 1e9));
     if (bytesPerSecond > 0) {
-      long due = begin + (long) (bytes / bytesPerSecond * 1e9);
+      long due = transferBegin + (long) (bytes / bytesPerSecond * 1e9);
       pause(due - System.nanoTime());
     }
   }

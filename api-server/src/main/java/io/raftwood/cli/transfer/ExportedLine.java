@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * A parsed export line, which may also be hand-written. Its content is taken exactly or rejected:
@@ -74,8 +73,8 @@ final class ExportedLine {
     this.members = members;
   }
 
-  /** Parses a line into the action that imports it. */
-  static Consumer<ImportSink> read(String text) {
+  /** Parses a line into its item, if it has one that is imported. */
+  static Optional<ImportItem> read(String text) {
     return of(text).brought();
   }
 
@@ -93,28 +92,25 @@ final class ExportedLine {
     return line;
   }
 
-  private Consumer<ImportSink> brought() {
+  private Optional<ImportItem> brought() {
     if (PASSED_OVER.contains(kind)) {
       // An import rebuilds the structure from the entries, so the old nodes' properties are moot.
-      return sink -> {};
+      return Optional.empty();
     }
     if (kind.equals(ItemLines.TREE)) {
-      Bytes tree = tree();
-      return sink -> sink.tree(tree);
+      return Optional.of(new ImportItem.TreeStart(tree()));
     }
     if (kind.equals(ItemLines.ENTRY)) {
       Bytes tree = tree();
       Bytes key = text("key", 1, TreeLimits.KEY_BYTES_MAX);
       Bytes value = text("value", 0, TreeLimits.VALUE_BYTES_MAX);
-      return sink -> sink.entry(tree, key, value);
+      return Optional.of(new ImportItem.TreeEntry(tree, key, value));
     }
     int database = database();
     if (kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)) {
-      ElementItem element = element();
-      return sink -> sink.element(database, element);
+      return Optional.of(new ImportItem.Element(database, element()));
     }
-    RecordItem item = record();
-    return sink -> sink.record(database, item);
+    return Optional.of(ImportItem.of(database, record()));
   }
 
   /** Rejects unknown members, which may be misspelled ones. */

@@ -1,10 +1,8 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.IoErrors;
-import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.backup.BackupRefusals;
-import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.RequestFlags;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine;
@@ -37,10 +34,13 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     description = {
-      "Imports into a running cluster: the JSON lines that 'raftwood export' writes or an"
+      "Imports into a running cluster: a backup, the JSON lines that 'raftwood export' writes or an"
           + " RDB file of Redis (FILE, also gzipped; - is"
           + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
-      "A record is imported with its version, unless it exists with the same or a higher"
+      "Of a backup or an export it takes everything, or what --from-database, --match, --table and"
+          + " --tree select. From a backup, a key that exists is kept whole, or with --overwrite"
+          + " replaced whole.",
+      "From an export, a record is imported unless it exists with the same or a higher"
           + " version. An existing tree key keeps its value. Revisions and tree node ids are new.",
       "From Redis or Valkey it copies the keys of all built-in types, and skips existing"
           + " keys. Keys that cannot be imported are listed, and the exit code is then 1."
@@ -48,6 +48,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "  raftwood import all.jsonl",
+      "  raftwood import monday.backup --from-database 3 --dry-run",
       "  raftwood import dump.rdb",
       "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
@@ -58,9 +59,6 @@ import picocli.CommandLine.Spec;
           + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
-  /** Fits the largest value with every byte written as a six-character JSON escape. */
-  private static final int LINE_BYTES_MAX = 7 * (32 << 20);
-
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private RequestFlags options;
@@ -82,6 +80,7 @@ public final class ImportCommand implements Callable<Integer> {
   private List<String> source = List.of();
 
   @Mixin private SourceOptions from;
+  @Mixin private PartOptions part;
   @Mixin private FollowOptions follow;
 
   @Option(
@@ -122,22 +121,23 @@ public final class ImportCommand implements Callable<Integer> {
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
-    ImportSink sink = new ImportSink(session, overwrite, /* redisAlone= */ false);
     try {
       if (redis.isPresent()) {
         fromRedis(redis.get(), session, pace);
       } else if (file.isPresent()) {
-        fromFile(session, sink, pace);
+        fromFile(session, pace);
       } else {
+        ImportSink sink =
+            new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ false);
         Path kept = state.orElse(Path.of("hustdb-import.state"));
         new HustdbImport(
                 new HustdbSource(
                     session.to(source, from.identity(), new HustdbSource.SourceRefusals())),
                 sink,
                 pace,
-                position(session, sink, Optional.of(kept)))
+                new ImportPosition(session, sink, Optional.of(kept), String.join(",", source)))
             .run();
-        report(sink, pace);
+        report(sink.counts(), pace);
       }
     } catch (UnreadableTextException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
@@ -153,22 +153,14 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private void requireFit(Optional<RedisAddress> redis, boolean rdb) {
-    from.requireFit(redis, rdb);
+    boolean fromFile = file.isPresent() && redis.isEmpty();
+    from.requireFit(redis, fromFile);
+    part.requireFit(fromFile, overwrite);
     follow.requireFit(redis.isPresent() && !verify && !overwrite);
     if (verify && (overwrite || redis.isEmpty() && !rdb)) {
       throw CommandFailedException.usage(
           "--verify is for redis:// or an RDB file, without --overwrite");
     }
-  }
-
-  private ImportPosition position(CommandSession session, ImportSink sink, Optional<Path> kept) {
-    Map<String, String> ofImport = new TreeMap<>();
-    if (kept.isPresent()) {
-      ofImport.put("into", ClusterSummary.ask(session).id());
-      ofImport.put("overwrite", String.valueOf(overwrite));
-      ofImport.put("from", String.join(",", source));
-    }
-    return new ImportPosition(session, sink, kept.map(TransferState::new), ofImport);
   }
 
   private void fromRedis(RedisAddress address, CommandSession session, TransferProgress pace) {
@@ -230,15 +222,14 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void fromFile(CommandSession session, ImportSink sink, TransferProgress pace)
-      throws IOException {
+  private void fromFile(CommandSession session, TransferProgress pace) throws IOException {
     try (ImportInput input = new ImportInput(file.orElseThrow(), streams.in())) {
       if (input.isRdb()) {
+        part.requireFit(/* backupOrExport= */ false, overwrite);
         fromRdb(input, session, pace);
       } else {
         requireFit(Optional.empty(), false);
-        fromLines(input, session, sink, pace);
-        report(sink, pace);
+        fromBackupOrExport(input, session, pace);
       }
     }
   }
@@ -261,26 +252,22 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void fromLines(
-      ImportInput input, CommandSession session, ImportSink sink, TransferProgress pace)
+  private void fromBackupOrExport(ImportInput input, CommandSession session, TransferProgress pace)
       throws IOException {
-    Optional<Path> kept =
-        state.or(
-            () -> input.path().map(path -> path.resolveSibling(path.getFileName() + ".imported")));
-    FileImport lines = new FileImport(sink, pace, position(session, sink, kept));
-    input.path().ifPresent(path -> pace.expect(path.toFile().length()));
-    TextLines in = new TextLines(input.content(), input.name(), LINE_BYTES_MAX);
-    if (lines.passesOver(in)) {
-      lines.run(in);
-    } else if (input.isRepeatable()) {
-      lines.run(new TextLines(input.again(), input.name(), LINE_BYTES_MAX));
+    PartImport selected =
+        new PartImport(
+            session,
+            input,
+            part.selection(from),
+            part.rule(input.isBackup(), overwrite),
+            state,
+            () ->
+                new TransferProgress(
+                    spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), 0));
+    if (part.isDryRun()) {
+      selected.dryRun(spec.commandLine().getOut());
     } else {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          input.name()
-              + " cannot be read a second time; nothing was imported: delete "
-              + kept.orElseThrow()
-              + " and run the command again");
+      selected.run(pace, counts -> report(counts, pace));
     }
   }
 
@@ -297,13 +284,17 @@ public final class ImportCommand implements Callable<Integer> {
     spec.commandLine().getOut().flush();
   }
 
-  private void report(ImportSink sink, TransferProgress pace) {
-    say(sink.counts(), pace);
-    if (sink.refused() > 0) {
+  private void report(ImportCounts counts, TransferProgress pace) {
+    say(counts.summary(), pace);
+    if (counts.replaced() > 0) {
+      spec.commandLine().getOut().println("replaced: " + counts.replaced() + " that existed");
+      spec.commandLine().getOut().flush();
+    }
+    if (counts.refused() > 0) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           "rejected "
-              + Plural.of(sink.refused(), "record")
+              + Plural.of(counts.refused(), "record")
               + ": a table of the same name is of another kind here, a list lacks the elements before,"
               + " or a stream lacks the group");
     }

@@ -5,11 +5,13 @@ import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -20,6 +22,7 @@ final class ImportInput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int HEAD_BYTES = 8;
   private static final String GZIP = "\u001f\u008b";
+  private static final String BACKUP = "raftwood";
   private static final Pattern RDB = Pattern.compile("REDIS|VALKEY");
 
   /** A command, a timestamp, or a line of the manifest. */
@@ -28,10 +31,10 @@ final class ImportInput implements AutoCloseable {
   private final String argument;
 
   /** Stays open, since Redis may put a newer file in its place. */
-  private final Optional<FileChannel> channel;
+  private Optional<FileChannel> channel;
 
-  private final boolean repeatable;
-  private final PushbackInputStream content;
+  private boolean repeatable;
+  private PushbackInputStream content;
 
   ImportInput(String argument, InputStream standardInput) throws IOException {
     this.argument = argument;
@@ -89,6 +92,47 @@ final class ImportInput implements AutoCloseable {
     return RDB.matcher(head).lookingAt();
   }
 
+  /** Whether it begins like a backup. */
+  boolean isBackup() throws IOException {
+    return head(content).equals(BACKUP);
+  }
+
+  /** The size of the file, or 0 for a pipe. */
+  long size() throws IOException {
+    return repeatable ? channel.orElseThrow().size() : 0;
+  }
+
+  /**
+   * The content, of which nothing must have been read, for random access. A pipe or a gzipped file
+   * is copied to a temporary file in {@code directory}, and then {@link #isRepeatable}.
+   */
+  FileChannel seekable(Path directory) throws IOException {
+    if (!repeatable || isGzipped()) {
+      // On Unix this removes the name at once, so a crash leaves no file behind.
+      FileChannel copy =
+          FileChannel.open(
+              Files.createTempFile(directory, "raftwood-", ".spool"),
+              StandardOpenOption.READ,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.DELETE_ON_CLOSE);
+      try {
+        content.transferTo(Channels.newOutputStream(copy));
+      } finally {
+        close();
+        channel = Optional.of(copy);
+      }
+      repeatable = true;
+      content = again();
+    }
+    return channel.orElseThrow();
+  }
+
+  private boolean isGzipped() throws IOException {
+    ByteBuffer head = ByteBuffer.allocate(GZIP.length());
+    channel.orElseThrow().read(head, 0);
+    return GZIP.equals(new String(head.array(), StandardCharsets.ISO_8859_1));
+  }
+
   CommandFailedException appendOnly() {
     return new CommandFailedException(
         ExitCode.FAILED,
@@ -107,7 +151,7 @@ final class ImportInput implements AutoCloseable {
   }
 
   /** The content from its start, if that {@link #isRepeatable}. */
-  InputStream again() throws IOException {
+  PushbackInputStream again() throws IOException {
     return unpacked(Channels.newInputStream(channel.orElseThrow().position(0)));
   }
 

@@ -1,13 +1,16 @@
 package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The checkpoint of an import. It belongs to one input, cluster and set of options. An import
@@ -17,30 +20,32 @@ import java.util.Optional;
  */
 final class ImportPosition {
   private static final String WITNESSES = "witnesses";
-  private static final String REFUSED = "refused";
   private static final int WITNESSES_MAX = 64;
 
   private final CommandSession session;
   private final ImportSink sink;
   private final Optional<TransferState> state;
-  private final Map<String, String> ofImport;
+  private final Map<String, String> ofImport = new TreeMap<>();
   private final List<String> witnesses = new ArrayList<>();
 
   /**
    * Saves checkpoints in {@code state}, if present.
    *
    * @param session with the target cluster
-   * @param ofImport the properties that identify this import across runs
+   * @param from identifies the source, or the part of a file, across runs
    */
-  ImportPosition(
-      CommandSession session,
-      ImportSink sink,
-      Optional<TransferState> state,
-      Map<String, String> ofImport) {
+  ImportPosition(CommandSession session, ImportSink sink, Optional<Path> state, String from) {
     this.session = session;
     this.sink = sink;
-    this.state = state;
-    this.ofImport = ofImport;
+    this.state = state.map(TransferState::new);
+    if (state.isPresent()) {
+      ImportRule rule = sink.rule();
+      ofImport.put("into", ClusterSummary.ask(session).id());
+      ofImport.put(
+          "overwrite",
+          rule.isOfWholeKeys() ? rule.parameter : String.valueOf(rule == ImportRule.OVERWRITE));
+      ofImport.put("from", from);
+    }
   }
 
   /** The checkpoint of an earlier run of this import; empty if there is none to resume from. */
@@ -84,11 +89,11 @@ final class ImportPosition {
                   .formatted(file(), done, denied.get())
               + " nothing was imported: delete that file to import from the beginning");
     }
-    sink.refusedBefore(begun.getLongValue(REFUSED));
+    sink.count(ImportCounts.of(begun));
     session.warn("raftwood: " + done + " already imported, according to " + file() + "; resuming");
   }
 
-  private String file() {
+  String file() {
     return state.map(kept -> kept.file().toString()).orElse("");
   }
 
@@ -103,7 +108,7 @@ final class ImportPosition {
     }
     position.putAll(ofImport);
     position.put(WITNESSES, witnesses);
-    position.put(REFUSED, sink.refused());
+    sink.counts().keepIn(position);
     state.ifPresent(kept -> kept.save(position));
   }
 

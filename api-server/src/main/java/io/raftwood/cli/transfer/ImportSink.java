@@ -1,7 +1,6 @@
 package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
@@ -11,11 +10,12 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A buffer that sends records and tree entries to a cluster in idempotent batches. Everything added
@@ -23,71 +23,103 @@ import java.util.Optional;
  * io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
 final class ImportSink implements ItemSink {
+  private static final String PATH = "/admin/import";
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_ITEMS = 2000;
 
+  /** A longer name is too large for a checkpoint. */
+  private static final int WITNESS_BYTES_MAX = 1024;
+
   private final CommandSession session;
-  private final String rule;
+  private final ImportRule rule;
   private final boolean redisAlone;
   private final List<Bytes> items = new ArrayList<>();
-  private final ByteArrayOutputStream entries = new ByteArrayOutputStream();
-  private Optional<String> witness = Optional.empty();
-  private Bytes tree = Bytes.EMPTY;
-  private int entryLines;
-  private long bytes;
-  private long written;
-  private long kept;
-  private long expired;
-  private long refused;
+  private final List<ImportItem.TreeEntry> entries = new ArrayList<>();
+  private Optional<Supplier<ImportProbe>> witness = Optional.empty();
+  private long itemBytes;
+  private long entryBytes;
+  private ImportCounts counts = ImportCounts.NONE;
 
-  /** With {@code overwrite}, existing records are replaced whatever their version. */
-  ImportSink(CommandSession session, boolean overwrite, boolean redisAlone) {
-    this.redisAlone = redisAlone;
+  /** {@code redisAlone} says that only Redis' clients have written the source. */
+  ImportSink(CommandSession session, ImportRule rule, boolean redisAlone) {
     this.session = session;
-    this.rule = overwrite ? "overwrite" : "newer";
+    this.rule = rule;
+    this.redisAlone = redisAlone;
   }
 
-  /** Adds a record. Outside database 0 it must be a key, which HTTP cannot probe as a witness. */
+  ImportRule rule() {
+    return rule;
+  }
+
+  /** Adds a record. Outside database 0 it must be a key. */
   @Override
   public void record(int database, RecordItem item) {
-    if (item.expiryMillis() == 0 && database == 0) {
-      witness = ImportProbe.of(item.id()).or(() -> witness);
+    RecordId id = item.id();
+    if (item.expiryMillis() == 0 && rule.isOfWholeKeys()) {
+      offerWitness(id.name(), () -> ImportProbe.of(ImportItem.of(database, item)));
+    } else if (item.expiryMillis() == 0 && database == 0) {
+      offerWitness(id.name(), () -> ImportProbe.of(id));
     }
-    add(new DatabaseItem(database, item.encode()).encode());
+    add(List.of(new DatabaseItem(database, item.encode()).encode()));
   }
 
   @Override
   public void element(int database, ElementItem item) {
-    add(new DatabaseItem(database, item.encode()).encode());
+    add(List.of(new DatabaseItem(database, item.encode()).encode()));
   }
 
-  private void add(Bytes encoded) {
-    items.add(encoded);
-    bytes += encoded.length();
-    if (bytes >= CALL_BYTES || items.size() == CALL_ITEMS) {
+  /** Adds all elements of an object, which then share a request. */
+  void object(List<ImportItem.Element> elements) {
+    ImportItem.Element first = elements.get(0);
+    if (!first.isExpiredAt(Long.MAX_VALUE)) {
+      offerWitness(first.name(), () -> ImportProbe.of(first));
+    }
+    add(encoded(elements));
+  }
+
+  /**
+   * Begins an object at once, and leaves the outcome uncounted. Without the idempotency key, a
+   * retry would take the first attempt's elements for a client's.
+   */
+  ImportCounts firstPiece(List<ImportItem.Element> elements) {
+    return send(
+        ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey()), rule, encoded(elements));
+  }
+
+  /** Continues at once the object that {@link #firstPiece} has begun. */
+  void laterPiece(List<ImportItem.Element> elements) {
+    count(new ImportCounts(0, 0, 0, 0, send(ImportRule.NEWER, encoded(elements)).refused()));
+  }
+
+  private static List<Bytes> encoded(List<ImportItem.Element> elements) {
+    return elements.stream()
+        .map(one -> new DatabaseItem(one.database(), one.item().encode()).encode())
+        .toList();
+  }
+
+  private void add(List<Bytes> encoded) {
+    long bytes = encoded.stream().mapToLong(Bytes::length).sum();
+    if (itemBytes + bytes > CALL_BYTES || items.size() + encoded.size() > CALL_ITEMS) {
       sendRecords();
     }
+    items.addAll(encoded);
+    itemBytes += bytes;
   }
 
   /** Creates a tree, unless it exists. */
   void tree(Bytes name) {
     flush();
-    session.send(
-        ApiRequest.write("/dt/create", Target.CLUSTER, WriteOptions.randomKey())
-            .withField("tree_id", name));
+    new TreeEntries(session).create(name);
   }
 
-  /** Adds a tree entry; an existing key keeps its value. */
-  void entry(Bytes ofTree, Bytes key, Bytes value) {
-    if (!ofTree.equals(tree)) {
+  void entry(ImportItem.TreeEntry entry) {
+    if (!entries.isEmpty() && !entries.get(0).tree().equals(entry.tree())) {
       sendEntries();
-      tree = ofTree;
     }
-    String line = ApiRequest.encoded(key) + "\t" + ApiRequest.encoded(value) + "\n";
-    entries.writeBytes(Bytes.utf8(line).unsafeArray());
-    entryLines++;
-    witness = ImportProbe.of(ofTree, key).or(() -> witness);
-    if (entries.size() >= CALL_BYTES || entryLines == CALL_ITEMS) {
+    entries.add(entry);
+    entryBytes += entry.key().length() + entry.value().length();
+    offerWitness(entry.key(), () -> ImportProbe.of(entry));
+    if (entryBytes >= CALL_BYTES || entries.size() == CALL_ITEMS) {
       sendEntries();
     }
   }
@@ -98,56 +130,50 @@ final class ImportSink implements ItemSink {
   }
 
   private void sendRecords() {
-    if (items.isEmpty()) {
-      return;
+    if (!items.isEmpty()) {
+      count(send(rule, items));
+      items.clear();
+      itemBytes = 0;
     }
+  }
+
+  private ImportCounts send(ImportRule by, List<Bytes> encoded) {
+    return send(ApiRequest.post(PATH, Target.CLUSTER, Retry.SEQUENTIAL), by, encoded);
+  }
+
+  private ImportCounts send(ApiRequest bare, ImportRule by, List<Bytes> encoded) {
     ApiRequest request =
-        ApiRequest.post("/admin/import", Target.CLUSTER, Retry.SEQUENTIAL)
-            .with("family", 1)
-            .with("rule", rule)
+        bare.with("family", 1)
+            .with("rule", by.parameter)
             .with("redis-alone", String.valueOf(redisAlone))
-            .withBody(ArchivePage.encodeItems(items));
-    JSONObject counts = JSON.parseObject(session.send(request).text());
-    written += counts.getLongValue("written");
-    kept += counts.getLongValue("kept");
-    expired += counts.getLongValue("expired");
-    refused += counts.getLongValue("refused");
-    items.clear();
-    bytes = 0;
+            .withBody(ArchivePage.encodeItems(encoded));
+    return ImportCounts.of(JSON.parseObject(session.send(request).text()));
   }
 
   private void sendEntries() {
-    if (entryLines == 0) {
-      return;
+    if (!entries.isEmpty()) {
+      count(new TreeEntries(session).store(entries, rule == ImportRule.REPLACE));
+      entries.clear();
+      entryBytes = 0;
     }
-    ApiRequest request =
-        ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
-            .with("tree_id", tree)
-            .withBody(Bytes.wrap(entries.toByteArray()));
-    JSONObject counts = JSON.parseObject(session.send(request).text()).getJSONObject("data");
-    written += counts.getLongValue("inserted");
-    kept += counts.getLongValue("existing");
-    entries.reset();
-    entryLines = 0;
   }
 
-  /** A probe for one of the latest records or entries; see {@link ImportProbe}. */
+  private void offerWitness(Bytes name, Supplier<ImportProbe> probe) {
+    if (name.length() <= WITNESS_BYTES_MAX) {
+      witness = Optional.of(probe);
+    }
+  }
+
+  /** The text of an {@link ImportProbe} for one of the latest items that never expire. */
   Optional<String> witness() {
-    return witness;
+    return witness.map(probe -> probe.get().text());
   }
 
-  /** Adds the number of records that were rejected in an earlier run. */
-  void refusedBefore(long count) {
-    refused += count;
+  void count(ImportCounts more) {
+    counts = counts.plus(more);
   }
 
-  /** The number of items rejected because their table or key is of another kind. */
-  long refused() {
-    return refused;
-  }
-
-  /** A summary of the outcomes so far. */
-  String counts() {
-    return written + " written, " + kept + " kept as they were, " + expired + " expired";
+  ImportCounts counts() {
+    return counts;
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 /** Writes keys into the cluster, so that none stays there in part. */
 final class KeyWrites extends KeyDestination {
   private final ImportSink sink;
+  private final ItemSink guarded;
   private final boolean overwrite;
 
   KeyWrites(CommandSession session, RedisPosition position, boolean overwrite) {
@@ -16,7 +17,8 @@ final class KeyWrites extends KeyDestination {
         position,
         overwrite ? "overwrite" : "keep",
         "The import is not complete. Run it again to resume.");
-    this.sink = new ImportSink(session, overwrite, /* redisAlone= */ true);
+    this.sink = new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ true);
+    this.guarded = new DatabaseRoom(session, target).guard(sink);
     this.overwrite = overwrite;
   }
 
@@ -38,10 +40,10 @@ final class KeyWrites extends KeyDestination {
 
   @Override
   void send(Consumer<ItemSink> items) {
-    long refused = sink.refused();
-    items.accept(sink);
+    long refused = sink.counts().refused();
+    items.accept(guarded);
     sink.flush();
-    position.refused(sink.refused() - refused);
+    position.refused(sink.counts().refused() - refused);
   }
 
   @Override

@@ -71,30 +71,32 @@ final class SourceOptions {
   @Option(
       names = "--to-database",
       paramLabel = "N",
-      description = "The database, 0 to 15, that gets the Redis keys (default: 0).")
+      description =
+          "The database, 0 to 15, that gets the Redis keys (default: 0; from a backup or an"
+              + " export, that of --from-database).")
   private Optional<Integer> toDatabase = Optional.empty();
 
   @Option(
       names = "--from-database",
       paramLabel = "N",
       description =
-          "The one database of an RDB file to import (default: all; 0 with --to-database).")
+          "The one database of a file to import (default: all; of an RDB file 0 with --to-database).")
   private Optional<Integer> fromDatabase = Optional.empty();
 
   SourceOptions(Map<String, String> environment) {
     this.environment = environment;
   }
 
-  /** Refuses options that have no effect on this source: {@code redis}, an RDB file, or neither. */
-  void requireFit(Optional<RedisAddress> redis, boolean rdb) {
-    if (pattern.isPresent() && redis.isEmpty() && !rdb) {
-      throw CommandFailedException.usage("--match is for an import from redis:// or an RDB file");
+  /** Refuses options that have no effect on this source: {@code redis}, a file, or neither. */
+  void requireFit(Optional<RedisAddress> redis, boolean file) {
+    if (pattern.isPresent() && redis.isEmpty() && !file) {
+      throw CommandFailedException.usage("--match is for an import from redis:// or a file");
     }
     if (evictionAllowed && redis.isEmpty()) {
       throw CommandFailedException.usage("--allow-eviction is for an import from redis://");
     }
-    requireDatabasesFit(redis, rdb);
-    requireFromDatabaseFit(rdb);
+    requireDatabasesFit(redis, file);
+    requireFromDatabaseFit(file);
     if (pattern().isEmpty()) {
       throw CommandFailedException.usage("--match: the pattern is empty");
     }
@@ -112,17 +114,17 @@ final class SourceOptions {
     }
   }
 
-  private void requireFromDatabaseFit(boolean rdb) {
-    if (fromDatabase.isPresent() && (!rdb || allDatabases || fromDatabase.get() < 0)) {
+  private void requireFromDatabaseFit(boolean file) {
+    if (fromDatabase.isPresent() && (!file || allDatabases || fromDatabase.get() < 0)) {
       throw CommandFailedException.usage(
-          "--from-database takes the number of a database in an RDB file, without --all-databases");
+          "--from-database takes the number of a database in a file, without --all-databases");
     }
   }
 
-  private void requireDatabasesFit(Optional<RedisAddress> redis, boolean rdb) {
-    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty() && !rdb) {
+  private void requireDatabasesFit(Optional<RedisAddress> redis, boolean file) {
+    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty() && !file) {
       throw CommandFailedException.usage(
-          "--all-databases and --to-database are for an import from redis:// or an RDB file");
+          "--all-databases and --to-database are for an import from redis:// or a file");
     }
     if (allDatabases
         && (toDatabase.isPresent() || redis.map(RedisAddress::database).orElse(0) != 0)) {
@@ -144,6 +146,26 @@ final class SourceOptions {
     return fromDatabase.isEmpty() && toDatabase.isEmpty()
         ? DatabaseChoice.ALL
         : new DatabaseChoice(fromDatabase.orElse(0), toDatabase.orElse(0), false);
+  }
+
+  /**
+   * The databases of a backup or an export, if any option selects keys. Neither number defaults to
+   * 0: that is another application's database.
+   */
+  Optional<DatabaseChoice> selectedDatabases() {
+    if (fromDatabase.isEmpty() && toDatabase.isPresent()) {
+      throw CommandFailedException.usage(
+          "with a backup or an export, --to-database needs --from-database");
+    }
+    if (fromDatabase.orElse(0) >= KvLimits.DATABASES) {
+      throw CommandFailedException.usage(
+          "--from-database must be 0 to " + (KvLimits.DATABASES - 1));
+    }
+    return fromDatabase
+        .map(source -> new DatabaseChoice(source, toDatabase.orElse(source), false))
+        .or(
+            () ->
+                Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
   }
 
   String pattern() {

@@ -45,13 +45,18 @@ final class TargetKeys {
 
   /** Checks the feature level: older builds ignore {@code db}, and would remove keys of db 0. */
   void requireDatabases() {
+    require(Feature.DATABASES, "databases other than 0");
+  }
+
+  /** Fails unless the cluster has the {@code feature} that the things called {@code what} need. */
+  void require(Feature feature, String what) {
     int level = level();
-    if (!Feature.DATABASES.isEnabledAt(level)) {
+    if (!feature.isEnabledAt(level)) {
       throw new CommandFailedException(
           ExitCode.FAILED,
-          ("nothing was imported: databases other than 0 need feature level %d, the cluster has %d;"
+          ("nothing was imported: %s need feature level %d, the cluster has %d;"
                   + " 'raftwood admin level' says what is missing")
-              .formatted(Feature.DATABASES.level(), level));
+              .formatted(what, feature.level(), level));
     }
   }
 

@@ -81,8 +81,9 @@ class TransferCommandsTest {
     Files.writeString(file, keys("k", 1));
     assertThat(run("import", file.toString(), "--verify").err()).contains("--verify is for");
     assertThat(run("export", "-", "--rdb-dialect", "redis").err()).contains("for --format rdb");
-    assertThat(run("import", file.toString(), "--match", "a*").err()).contains("--match is for");
-    assertThat(run("import", file.toString(), "--all-databases").err())
+    assertThat(run("import", "--from-hustdb", node.address(), "--match", "a*").err())
+        .contains("--match is for");
+    assertThat(run("import", "--from-hustdb", node.address(), "--all-databases").err())
         .contains("are for an import from redis://");
     assertThat(run("import", "redis://" + node.address() + "/1", "--all-databases").err())
         .contains("keeps the numbers");
@@ -94,6 +95,22 @@ class TransferCommandsTest {
         .contains("must be 0 to 15");
     assertThat(run("import", "redis://" + node.address(), "--from-ca", "ca.crt").err())
         .contains("are for an import from rediss://");
+  }
+
+  @Test
+  void aSelectionMustBeClearAndWholeKeysNeedTheirLevel() throws IOException {
+    String lines = Files.writeString(file, keys("k", 12)).toString();
+    assertThat(run("import", lines, "--to-database", "3").err()).contains("needs --from-database");
+    assertThat(run("import", lines, "--from-database", "16").err()).contains("must be 0 to 15");
+    assertThat(run("import", lines, "--keep-existing", "--overwrite").err())
+        .contains("give either");
+    assertThat(run("import", lines, "--keep-existing").err()).contains("need feature level 8");
+    assertThat(run("import", lines, "--match", "k1?").out()).contains("imported: 3 written");
+    Files.writeString(file, "REDIS0010");
+    for (String source : List.of(lines, "redis://" + node.address())) {
+      assertThat(run("import", source, "--dry-run").err())
+          .contains("are for a backup or an export");
+    }
   }
 
   @Test

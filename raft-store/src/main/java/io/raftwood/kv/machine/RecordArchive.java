@@ -237,8 +237,25 @@ public final class RecordArchive implements Archive {
 
   @Override
   public Landing put(ApplyContext context, RestoreRule rule, Bytes bytes) {
-    DatabaseItem item = DatabaseItem.decode(bytes);
-    return putInto(Databases.in(item.database(), context), rule, item.item());
+    return putUnit(context, rule, List.of(bytes));
+  }
+
+  @Override
+  public List<List<Bytes>> units(RestoreRule rule, List<Bytes> items) {
+    return rule.isOfWholeKeys() ? WholeKeys.of(items) : Archive.super.units(rule, items);
+  }
+
+  @Override
+  public Landing putUnit(ApplyContext context, RestoreRule rule, List<Bytes> unit) {
+    DatabaseItem first = DatabaseItem.decode(unit.get(0));
+    ApplyContext database = Databases.in(first.database(), context);
+    if (!rule.isOfWholeKeys() || !ElementItem.isOne(first.item())) {
+      return putInto(database, rule, first.item());
+    }
+    return WholeKeys.put(
+        database,
+        rule,
+        unit.stream().map(item -> ElementItem.decode(DatabaseItem.decode(item).item())).toList());
   }
 
   @Override
@@ -262,7 +279,10 @@ public final class RecordArchive implements Archive {
       }
       return landing;
     }
-    RecordItem item = RecordItem.decode(bytes);
+    return putRecord(context, rule, RecordItem.decode(bytes));
+  }
+
+  private static Landing putRecord(ApplyContext context, RestoreRule rule, RecordItem item) {
     StoredRecord stored = StoredRecord.withoutValue(context, item.id());
     long modRevision = rule == RestoreRule.RESTORE ? item.modRevision() : context.revision();
     RecordRow row = RecordRow.of(item.version(), modRevision, item.expiryMillis(), item.value());
@@ -273,12 +293,15 @@ public final class RecordArchive implements Archive {
     if (isOtherKind(context, item, stored) || object && rule == RestoreRule.IMPORT) {
       return Landing.REFUSED;
     }
-    if (object && rule == RestoreRule.RESTORE || stays(context, rule, row, stored)) {
+    if (stays(context, rule, row, stored, object)) {
       return Landing.KEPT;
     }
     stored.write(row, StoredObject::giveWay);
     stored.report(EventName.RESTORE);
-    return Landing.WRITTEN;
+    boolean existed = object || stored.liveAt(context.clockMillis()).isPresent();
+    return existed && Feature.WHOLE_KEY_IMPORTS.isEnabledAt(context.level())
+        ? Landing.REPLACED
+        : Landing.WRITTEN;
   }
 
   /** Whether an object has the name of a key that is not there. */
@@ -297,10 +320,13 @@ public final class RecordArchive implements Archive {
   }
 
   private static boolean stays(
-      ApplyContext context, RestoreRule rule, RecordRow row, StoredRecord stored) {
+      ApplyContext context, RestoreRule rule, RecordRow row, StoredRecord stored, boolean object) {
     switch (rule) {
       case RESTORE:
-        return stored.row().filter(there -> there.modRevision() >= row.modRevision()).isPresent();
+        return object
+            || stored.row().filter(there -> there.modRevision() >= row.modRevision()).isPresent();
+      case KEEP:
+        return object || stored.liveAt(context.clockMillis()).isPresent();
       case IMPORT:
         return stored
             .liveAt(context.clockMillis())

@@ -24,6 +24,7 @@ import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -140,14 +141,18 @@ public final class RestoreHandler {
   }
 
   private void importItems(ApiExchange call) {
-    String rule = call.query().first("rule").orElse("newer");
-    if (!rule.equals("newer") && !rule.equals("overwrite")) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
-    }
+    RestoreRule rule =
+        switch (call.query().first("rule").orElse("newer")) {
+          case "newer" -> RestoreRule.IMPORT;
+          case "overwrite" -> RestoreRule.OVERWRITE;
+          case "keep" -> RestoreRule.KEEP;
+          case "replace" -> RestoreRule.REPLACE;
+          default -> throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
+        };
     if (AdminParameters.number(call, "family", 255) == RECORDS) {
       requireNamedTables(call.body());
     }
-    put(call, NO_ID, rule.equals("newer") ? RestoreRule.IMPORT : RestoreRule.OVERWRITE);
+    put(call, NO_ID, rule);
   }
 
   /** An import must not create a table whose name no client can use. A restore is not checked. */
@@ -172,6 +177,7 @@ public final class RestoreHandler {
   private void put(ApiExchange call, Bytes id, RestoreRule rule) {
     int family = (int) AdminParameters.number(call, "family", 255);
     Bytes body = call.body();
+    Optional<Bytes> key = rule.isOfWholeKeys() ? IdempotencyKey.of(call) : Optional.empty();
     boolean redisAlone =
         AdminParameters.flag(call, "redis-alone")
             && Feature.SHARED_MARK.isEnabledAt(admin.levels().level());
@@ -179,7 +185,12 @@ public final class RestoreHandler {
         call,
         () ->
             restores.put(
-                id, rule, family, ArchivePage.decodeItems(body), redisAlone, options(call)));
+                id,
+                rule,
+                family,
+                ArchivePage.decodeItems(body),
+                redisAlone,
+                options(call).withKey(key)));
   }
 
   private void end(ApiExchange call) {
@@ -221,6 +232,9 @@ public final class RestoreHandler {
         fields.put("kept", result.kept());
         fields.put("expired", result.expired());
         fields.put("refused", result.refused());
+        if (result.replaced() > 0) {
+          fields.put("replaced", result.replaced());
+        }
         Bytes json = Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n"));
         return Reply.body(Outcome.OK, json, "application/json");
     }

@@ -1,0 +1,51 @@
+package io.raftwood.cli.backup;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+
+/** A backup whose every byte was checked, for an import. Not thread-safe. */
+public final class VerifiedBackup {
+  private final BackupReader reader;
+  private final Manifest manifest;
+
+  /**
+   * Reads all of {@code content}, which its owner closes.
+   *
+   * @throws io.raftwood.cli.command.CommandFailedException if it is corrupt or truncated
+   */
+  public VerifiedBackup(String name, FileChannel content, TransferProgress pace)
+      throws IOException {
+    reader = new BackupReader(Path.of(name), content);
+    manifest = BackupRestore.verify(reader, pace);
+  }
+
+  /** Tells this backup from others: the manifest has the checksums of all parts. */
+  public String digest() {
+    return HexFormat.of().formatHex(BackupFile.sha256().digest(manifest.encode().unsafeArray()));
+  }
+
+  /** Whether only Redis' clients are known to have written its database 0. */
+  public boolean isRedisAlone() {
+    return manifest.redisAlone();
+  }
+
+  /** Gives each item to the consumer of its family, in file order. */
+  public void forEachItem(Consumer<Bytes> records, Consumer<Bytes> trees) throws IOException {
+    for (Manifest.Part part : manifest.parts()) {
+      reader.read(
+          part,
+          (page, count) ->
+              ArchivePage.decodeItems(page).forEach(part.hasRecords() ? records : trees));
+    }
+  }
+
+  /** Fails if it lacks a part of the cluster's data. */
+  public void requireAllSlots() {
+    BackupRestore.requireAllSlots(manifest);
+  }
+}

@@ -1,0 +1,110 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Finds out what an import would do, and changes nothing. It counts an object once, and judges
+ * expiry by this machine's clock. Methods throw {@link CommandFailedException}. Not thread-safe.
+ */
+final class ImportSurvey {
+  private static final int BATCH_KEYS = 2000;
+  private static final int BATCH_BYTES = 1 << 20;
+
+  private final CommandSession session;
+  private final ImportRule rule;
+  private final Consumer<String> conflicts;
+  private final List<Key> batch = new ArrayList<>();
+  private final Map<Integer, Long> growth = new TreeMap<>();
+  private Optional<ImportItem> previous = Optional.empty();
+  private long batchBytes;
+  private long absent;
+  private long existing;
+  private long expired;
+
+  /** A Redis key, a table's record or a tree's entry, without its value. */
+  private static final class Key {
+    private final String label;
+    private final ImportProbe probe;
+    private long bytes;
+    private boolean live;
+
+    Key(ImportItem first) {
+      label = first.label();
+      probe = ImportProbe.of(first);
+    }
+  }
+
+  /** {@code conflicts} is told of each key that exists. */
+  ImportSurvey(CommandSession session, ImportRule rule, Consumer<String> conflicts) {
+    this.session = session;
+    this.rule = rule;
+    this.conflicts = conflicts;
+  }
+
+  void add(ImportItem item) {
+    if (item instanceof ImportItem.TreeStart) {
+      return;
+    }
+    boolean first = previous.filter(item::continues).isEmpty();
+    if (first) {
+      if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
+        flush();
+      }
+      Key begun = new Key(item);
+      batch.add(begun);
+      batchBytes += begun.label.length();
+    }
+    previous = Optional.of(item);
+    if (!item.isExpiredAt(System.currentTimeMillis())) {
+      Key key = batch.get(batch.size() - 1);
+      key.bytes += item instanceof ImportItem.OfKey part ? DatabaseRoom.bytes(part, !key.live) : 0;
+      key.live = true;
+    }
+  }
+
+  /** Completes the counts, after the last item. */
+  void flush() {
+    List<Key> live = batch.stream().filter(key -> key.live).toList();
+    expired += batch.size() - live.size();
+    Set<ImportProbe> found =
+        ImportProbe.found(session, live.stream().map(key -> key.probe).toList());
+    for (Key key : live) {
+      boolean exists = found.contains(key.probe);
+      if (exists) {
+        existing++;
+        conflicts.accept(key.label);
+      } else {
+        absent++;
+      }
+      if (key.probe instanceof ImportProbe.OfKey name && !(exists && rule == ImportRule.KEEP)) {
+        growth.merge(name.database(), key.bytes, Long::sum);
+      }
+    }
+    batch.clear();
+    batchBytes = 0;
+  }
+
+  /** The bytes that each database would get. The size of what they would replace is not known. */
+  Map<Integer, Long> growth() {
+    return growth;
+  }
+
+  String summary() {
+    return absent
+        + " new, "
+        + existing
+        + " existing that "
+        + rule.forecast
+        + ", "
+        + expired
+        + " expired";
+  }
+}
