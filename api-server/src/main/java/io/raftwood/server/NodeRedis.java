@@ -11,6 +11,8 @@ import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.admin.PasswordSurvey;
+import io.raftwood.server.client.access.OldPasswords;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.export.ClusterRdb;
 import io.raftwood.server.gateway.RedisGateway;
@@ -74,6 +76,8 @@ final class NodeRedis {
     endpoint = service.endpoint();
     node.runtime.serve(PeerMessageKind.WAITS, blocking);
     registerMetrics();
+    survey(http.shared().access().check().oldPasswords());
+    node.membership.alsoTick(endpoint.clients()::reviewUsers);
     node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(pubSub));
     node.membership.alsoTick(
         () -> endpoint.context().metrics().statistics().sample(System.nanoTime()));
@@ -86,6 +90,17 @@ final class NodeRedis {
             config.node().dataDir(),
             node.disk::spareBytes));
     http.serveRedis(new RedisGateway(endpoint));
+  }
+
+  private void survey(OldPasswords passwords) {
+    PasswordSurvey survey =
+        new PasswordSurvey(
+            node.subscriptions.self(),
+            node.cluster::nodes,
+            node.runtime.transport(),
+            salts -> passwords.useHere(salts, endpoint.clients().logins()));
+    node.runtime.serve(PeerMessageKind.PASSWORD_USE, survey);
+    passwords.surveyBy(survey);
   }
 
   private RedisHost host(RequestRouter router, EventFeed events) {

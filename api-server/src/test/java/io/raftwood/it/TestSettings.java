@@ -22,6 +22,7 @@ package io.raftwood.it;
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
  *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-scenarios}, the
  *       large {@code redis-clients}, the {@code plain-keys} beside growing queues.
+ *   <li>Users: {@code tenant-writes} between changes, {@code revocation-seconds}.
  * </ul>
  */
 final class TestSettings {

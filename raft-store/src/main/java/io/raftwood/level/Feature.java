@@ -112,6 +112,8 @@ public enum Feature {
 
   /** Nodes ask when keys have last changed, to order the reads of several groups. */
   KEY_STAMPS(8),
+  /** Users have channels, an old password and a create revision; roles change on their own. */
+  USER_CHANGES(8),
   /** A group knows whether database 0 is Redis' alone. */
   SHARED_MARK(8),
   /** A flush is one command in each group; database 0 has one by default while it is unmarked. */

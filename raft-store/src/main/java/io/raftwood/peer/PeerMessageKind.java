@@ -40,6 +40,8 @@ public enum PeerMessageKind {
   DATABASE_USAGE(109),
   /** The history of metrics that the receiver keeps. */
   SAMPLES(30),
+  /** Whether the receiver's clients still use some old passwords. */
+  PASSWORD_USE(119),
   /** The waits of blocked clients for a group's leader, and its wakes. */
   WAITS(20),
   /** What the receiver's wall clock says. */

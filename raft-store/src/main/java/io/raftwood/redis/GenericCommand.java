@@ -48,7 +48,15 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
     return new GenericCommand(invocation.inMode(mode), keys, flags);
   }
 
-  public GenericCommand confinedTo(DatabaseSet databases) {
-    return new GenericCommand(invocation.confinedTo(databases), keys, flags);
+  /**
+   * This command for a user with these rights. Only scripts and {@code PUBSUB} carry the channels:
+   * the receiving node checks that of a plain {@code PUBLISH}.
+   */
+  public GenericCommand confinedTo(DatabaseSet databases, ChannelSet channels) {
+    boolean findsChannels = has(CommandFlag.SCRIPT) || has(CommandFlag.NO_DATABASE) && !writes();
+    ChannelSet carried = findsChannels ? channels : ChannelSet.ALL;
+    return invocation.allowed().equals(databases) && invocation.channels().equals(carried)
+        ? this
+        : new GenericCommand(invocation.confinedTo(databases, carried), keys, flags);
   }
 }

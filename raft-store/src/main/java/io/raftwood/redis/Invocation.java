@@ -19,6 +19,7 @@ import java.util.List;
  * @param route routes a command without keys; used for statistics, never for the outcome
  * @param flushable a bit for each database that the receiving node allows to be flushed
  * @param allowed the databases of the client's user
+ * @param channels that user's channels, if the command needs them
  */
 public record Invocation(
     List<Bytes> arguments,
@@ -28,7 +29,8 @@ public record Invocation(
     Mode mode,
     Route route,
     int flushable,
-    DatabaseSet allowed) {
+    DatabaseSet allowed,
+    ChannelSet channels) {
   /** The slots of a transaction's first key, under both rules. */
   public record Route(int byName, int byTag) implements RoutingKey {
     /** The route of a request without keys. */
@@ -71,34 +73,47 @@ public record Invocation(
 
   /** An invocation outside a transaction. */
   public Invocation(List<Bytes> arguments, int database, SlotRange slots, long seed, Mode mode) {
-    this(arguments, database, slots, seed, mode, Route.FIRST_SLOT, 0, DatabaseSet.ALL);
+    this(
+        arguments,
+        database,
+        slots,
+        seed,
+        mode,
+        Route.FIRST_SLOT,
+        0,
+        DatabaseSet.ALL,
+        ChannelSet.ALL);
   }
 
   Invocation in(int other) {
-    return new Invocation(arguments, other, slots, seed, mode, route, flushable, allowed);
+    return new Invocation(arguments, other, slots, seed, mode, route, flushable, allowed, channels);
   }
 
   public Invocation inMode(Mode other) {
-    return new Invocation(arguments, database, slots, seed, other, route, flushable, allowed);
+    return new Invocation(
+        arguments, database, slots, seed, other, route, flushable, allowed, channels);
   }
 
   /** A copy to send to the group that owns the slots {@code owned}. */
   public Invocation routed(SlotRange owned, long drawnSeed, Route by) {
-    return new Invocation(arguments, database, owned, drawnSeed, mode, by, flushable, allowed);
+    return new Invocation(
+        arguments, database, owned, drawnSeed, mode, by, flushable, allowed, channels);
   }
 
   /** A copy that may flush {@code databases}. Only the builds of feature level 7 can decode it. */
   public Invocation flushing(int databases) {
-    return new Invocation(arguments, database, slots, seed, mode, route, databases, allowed);
+    return new Invocation(
+        arguments, database, slots, seed, mode, route, databases, allowed, channels);
   }
 
-  /** A copy for a user of {@code databases}. Unless these are all, it needs feature level 7. */
-  Invocation confinedTo(DatabaseSet databases) {
-    return new Invocation(arguments, database, slots, seed, mode, route, flushable, databases);
+  /** A copy for a confined user. Databases need feature level 7, and channels 8. */
+  Invocation confinedTo(DatabaseSet databases, ChannelSet usable) {
+    return new Invocation(
+        arguments, database, slots, seed, mode, route, flushable, databases, usable);
   }
 
   public Invocation withArguments(List<Bytes> others) {
-    return new Invocation(others, database, slots, seed, mode, route, flushable, allowed);
+    return new Invocation(others, database, slots, seed, mode, route, flushable, allowed, channels);
   }
 
   public boolean mayFlush(int other) {

@@ -8,6 +8,10 @@ public final class RedisErrors {
   public static final Error FORBIDDEN_FLUSHALL =
       new Error("NOPERM", "this user has no permissions to flush all databases: use FLUSHDB");
 
+  public static final Error FORBIDDEN_CHANNEL =
+      new Error(
+          "NOPERM", "this user has no permissions to access one of the channels used as arguments");
+
   /** A value is not a 64-bit integer. */
   public static final Error NOT_AN_INTEGER = Error.of("value is not an integer or out of range");
 

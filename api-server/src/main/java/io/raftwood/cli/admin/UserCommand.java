@@ -13,13 +13,15 @@ import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
-import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.Feature;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code raftwood user add|passwd|confine|rm|list|import-htpasswd}. */
+/** {@code raftwood user add|passwd|drop-old-password|confine|rm|list|import-htpasswd}. */
 @Command(
     name = "user",
     mixinStandardHelpOptions = true,
@@ -39,6 +41,8 @@ import picocli.CommandLine.Parameters;
       "  raftwood user add bob --role read --user alice --password-file ~/.raftwood-password",
       "  raftwood user add shop --databases 1,2 --user alice    no access to other databases",
       "  raftwood user passwd bob --new-password-file new.txt --user alice",
+      "  raftwood user passwd shop --keep-old --user alice      both passwords work, until:",
+      "  raftwood user drop-old-password shop --user alice",
       "  raftwood user import-htpasswd htpasswd                 lines user:password, as hustdb's",
       "",
       "A new password is read from --new-password-file, from a prompt on a terminal, or from the",
@@ -49,9 +53,6 @@ public final class UserCommand extends CommandGroup {
   static final String NAME_RULE = "a user's name has " + NameRule.USER.text();
   private static final String USUAL_ROLES = "read,write";
   private static final String ALL_ROLES = "read,write,admin";
-  private static final String DATABASES_LABEL = "N[,N...]|all";
-  private static final String DATABASES_RULE =
-      "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0.";
   private static final int LINE_BYTES_MAX = 1 << 16;
 
   private final StandardStreams streams;
@@ -70,18 +71,6 @@ public final class UserCommand extends CommandGroup {
     private Optional<String> roles = Optional.empty();
   }
 
-  static final class DatabaseOptions {
-    @Option(
-        names = "--databases",
-        paramLabel = DATABASES_LABEL,
-        description = DATABASES_RULE + " Default: all; a replaced user keeps the present ones.")
-    private Optional<String> databases = Optional.empty();
-
-    String shown() {
-      return databases.map(text -> "; databases " + text).orElse("");
-    }
-  }
-
   static final class NewPasswordOptions {
     @Option(
         names = "--new-password-file",
@@ -94,13 +83,13 @@ public final class UserCommand extends CommandGroup {
   int add(
       @Parameters(paramLabel = "NAME", description = "1..64 characters A-Za-z0-9_.@-") String name,
       @Mixin RoleOptions wanted,
-      @Mixin DatabaseOptions scope,
+      @Mixin UserScope scope,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
     ApiClient calls = options.client();
-    String databases = parameter(calls, scope.databases);
+    String limits = scope.parameters(calls);
     String roles = wanted.roles.orElseGet(() -> usualRoles(calls));
-    put(calls, name, "new&roles=" + roles + databases, newPassword(password));
+    put(calls, name, "new&roles=" + roles + limits, newPassword(password));
     out().println("added " + name + ": " + roles + scope.shown());
     return ExitCode.OK;
   }
@@ -108,33 +97,70 @@ public final class UserCommand extends CommandGroup {
   @Command(
       name = "passwd",
       mixinStandardHelpOptions = true,
-      description = "Changes a user's password. The old one stops working at once.")
+      description =
+          "Changes a user's password. Earlier ones stop working at once, unless --keep-old.")
   int passwd(
       @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--keep-old",
+              description = "Keep the present password valid too, until 'user drop-old-password'.")
+          boolean keepOld,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
-    put(options.client(), name, "password", newPassword(password));
-    out().println("changed " + name);
+    ApiClient calls = options.client();
+    if (keepOld) {
+      UserScope.requireLevel(calls, Feature.USER_CHANGES, "--keep-old");
+    }
+    put(calls, name, keepOld ? "rotate" : "password", newPassword(password));
+    out().println("changed " + name + (keepOld ? "; the old password still works" : ""));
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "drop-old-password",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Revokes the password that 'passwd --keep-old' has kept.",
+        "Its connections are closed. 'user list' shows whether it is still in use."
+      })
+  int dropOldPassword(@Parameters(paramLabel = "NAME") String name, @Mixin AdminOptions options) {
+    String target = "/admin/users/drop-old-password?name=" + checked(name);
+    ApiClient calls = options.client();
+    UserScope.requireLevel(calls, Feature.USER_CHANGES, "drop-old-password");
+    calls.post(target, Bytes.EMPTY);
+    out().println(name + " has no old password now");
     return ExitCode.OK;
   }
 
   @Command(
       name = "confine",
       mixinStandardHelpOptions = true,
-      description = "Changes a user's databases. The password and the roles stay.")
+      description = "Changes a user's roles, databases or channels, also on open connections.")
   int confine(
       @Parameters(paramLabel = "NAME") String name,
       @Option(
-              names = "--databases",
-              required = true,
-              paramLabel = DATABASES_LABEL,
-              description = DATABASES_RULE)
-          String databases,
+              names = "--role",
+              paramLabel = "ROLE[,ROLE...]",
+              description = "Any of read, write, admin (default: the present ones).")
+          Optional<String> roles,
+      @Mixin UserScope scope,
       @Mixin AdminOptions options) {
+    String shown = roles.map(text -> "; " + text).orElse("") + scope.shown();
+    if (shown.isEmpty()) {
+      throw CommandFailedException.usage("give --role, --databases or --channels");
+    }
+    if (roles.isPresent()
+        && !Arrays.stream(roles.get().split(",", -1)).map(Role::of).allMatch(Optional::isPresent)) {
+      throw CommandFailedException.usage("--role takes any of " + ALL_ROLES);
+    }
     ApiClient calls = options.client();
-    String query = "name=" + checked(name) + parameter(calls, Optional.of(databases));
+    String query = "name=" + checked(name) + scope.parameters(calls);
+    if (roles.isPresent()) {
+      UserScope.requireLevel(calls, Feature.USER_CHANGES, "--role");
+      query += "&roles=" + roles.get();
+    }
     calls.post("/admin/users/confine?" + query, Bytes.EMPTY);
-    out().println("changed " + name + ": databases " + databases);
+    out().println("changed " + name + ":" + shown.substring(1));
     return ExitCode.OK;
   }
 
@@ -151,27 +177,49 @@ public final class UserCommand extends CommandGroup {
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
-      description = "Lists users, roles and databases.")
+      description = "Lists users, their rights, and whether old passwords are still in use.")
   int list(@Mixin AdminOptions options) {
     String body = options.client().get("/admin/users");
     if (options.json()) {
       out().println(body.strip());
       return ExitCode.OK;
     }
-    TextTable table = new TextTable("USER", "ROLES", "DATABASES");
+    TextTable table = new TextTable("USER", "ROLES", "DATABASES", "CHANNELS", "OLD PASSWORD");
     JSONArray users = JSON.parseArray(body);
     for (int i = 0; i < users.size(); i++) {
       JSONObject user = users.getJSONObject(i);
       table.add(
           user.getString("name"),
           String.join(",", user.getList("roles", String.class)),
-          user.containsKey("databases")
-              ? String.join(",", user.getList("databases", String.class))
-              : "all");
+          limit(user, "databases"),
+          limit(user, "channels"),
+          user.containsKey("oldPassword") ? use(user.getJSONObject("oldPassword")) : "-");
     }
     out().print(table);
     out().flush();
     return ExitCode.OK;
+  }
+
+  private static String limit(JSONObject user, String field) {
+    String named =
+        user.containsKey(field) ? String.join(",", user.getList(field, String.class)) : "all";
+    return named.isEmpty() ? "none" : named;
+  }
+
+  private static String use(JSONObject password) {
+    List<String> facts = new ArrayList<>();
+    long connections = password.getLongValue("connections");
+    if (connections > 0) {
+      facts.add("in use by " + connections + (connections == 1 ? " connection" : " connections"));
+    }
+    if (password.containsKey("idleSeconds")) {
+      facts.add("last sent " + password.getLongValue("idleSeconds") + " s ago");
+    }
+    List<String> unreachable = password.getList("unreachable", String.class);
+    if (!unreachable.isEmpty()) {
+      facts.add("unknown at " + String.join(",", unreachable));
+    }
+    return facts.isEmpty() ? "unused" : String.join("; ", facts);
   }
 
   @Command(
@@ -185,11 +233,11 @@ public final class UserCommand extends CommandGroup {
   int importHtpasswd(
       @Parameters(paramLabel = "FILE") Path file,
       @Mixin RoleOptions wanted,
-      @Mixin DatabaseOptions scope,
+      @Mixin UserScope scope,
       @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
       @Mixin AdminOptions options) {
     ApiClient calls = options.client();
-    String databases = parameter(calls, scope.databases);
+    String limits = scope.parameters(calls);
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
       for (var next = users.next(); next.isPresent(); next = users.next()) {
         String name = next.get().name();
@@ -197,7 +245,7 @@ public final class UserCommand extends CommandGroup {
         String roles;
         try {
           roles = wanted.roles.isPresent() ? wanted.roles.get() : usualRoles(calls);
-          put(calls, name, (replace ? "any" : "new") + "&roles=" + roles + databases, password);
+          put(calls, name, (replace ? "any" : "new") + "&roles=" + roles + limits, password);
         } catch (CommandFailedException e) {
           throw users.stopped(e);
         }
@@ -212,25 +260,6 @@ public final class UserCommand extends CommandGroup {
       }
     }
     return ExitCode.OK;
-  }
-
-  /** Checks the level first: an older node would ignore the parameter, and grant all databases. */
-  private String parameter(ApiClient calls, Optional<String> databases) {
-    if (databases.isEmpty()) {
-      return "";
-    }
-    if (DatabaseSet.parse(databases.get()).isEmpty()) {
-      throw CommandFailedException.usage(
-          "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
-    }
-    int level = JSON.parseObject(calls.get("/admin/level")).getIntValue("level");
-    if (!Feature.CONFINED_USERS.isEnabledAt(level)) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "--databases needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-              .formatted(Feature.CONFINED_USERS.level(), level));
-    }
-    return "&databases=" + databases.get();
   }
 
   private static String usualRoles(ApiClient calls) {

@@ -53,8 +53,12 @@ public final class AuthFailures {
               + (missing.startsWith("database") ? missing : "the role '" + missing + "'")
               + "; 'raftwood user list' shows who has it, --user selects another user");
     }
+    if (error.equals("has-old-password")) {
+      return Optional.of("finish the last rotation first, with 'raftwood user drop-old-password'");
+    }
     if (error.equals("confined-admin")) {
-      return Optional.of("an admin must have all databases: give an application a user of its own");
+      return Optional.of(
+          "an admin must have all databases and channels: give an application a user of its own");
     }
     if (error.startsWith("password-delayed")) {
       return Optional.of(

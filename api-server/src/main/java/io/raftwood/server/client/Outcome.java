@@ -99,6 +99,8 @@ public enum Outcome {
   FIRST_NOT_ADMIN,
   /** An admin cannot be confined to databases. */
   CONFINED_ADMIN,
+  /** The user still has the old password of an earlier rotation. */
+  HAS_OLD_PASSWORD,
 
   /** The change would leave no admin. */
   LAST_ADMIN,

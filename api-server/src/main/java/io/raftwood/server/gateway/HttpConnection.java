@@ -89,6 +89,15 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     if (calls.untaken().isTooMuch(context.share().replyBytes())) {
       response.abort();
     } else if (response.isReady() && calls.isIdle() && !staysOpen()) {
+      finish();
+    }
+  }
+
+  /** A response that may lack replies must not look complete. */
+  private void finish() {
+    if (session.isEnded() && (session.user().isRevoked() || call.revocation().isPresent())) {
+      response.abort();
+    } else {
       response.end();
     }
   }
@@ -113,12 +122,15 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   @Override
   public void tick(boolean draining) {
     long patience = context.shared().settings().timeouts().write().toNanos();
-    if (response.stalledNanos() > patience || call.revocation().isPresent()) {
+    boolean revoked = call.revocation().isPresent();
+    if (response.stalledNanos() > patience || revoked && !response.isReady()) {
       response.abort();
+    } else if (revoked) {
+      session.end();
+      leave();
     } else if (draining && !leaving) {
       leave();
     } else if (calls.blocking().isWaiting()) {
-      // The user of a certificate, or of an AUTH in the body, loses roles without a revocation.
       calls.blocking().checkRights();
     }
     if (session.listens()) {
@@ -137,6 +149,11 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     session.end();
     calls.close();
     ended.run();
+  }
+
+  @Override
+  public void reviewUser() {
+    session.executor().execute(this::proceed);
   }
 
   @Override

@@ -27,7 +27,7 @@ public record RedisGateway(RedisEndpoint endpoint) implements Consumer<ApiExchan
     RedisContext context = endpoint.context();
     ClientRegistry clients = endpoint.clients();
     ConnectionUser user =
-        context.shared().access().userOf(client, call.user(), commands.readOnly());
+        context.shared().access().userOf(client, call.login(), commands.readOnly());
     Session session =
         clients.newSession(channel.getIoThread(), client, LocalEndpoint.plain(node), user);
     session.noteUser();

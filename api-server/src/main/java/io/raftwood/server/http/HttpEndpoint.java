@@ -235,6 +235,10 @@ public final class HttpEndpoint {
         "raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::inFlight);
     metrics.gauge(
         "raftwood_http_passwords_waiting", "Password checks in the queue.", passwords::waiting);
+    metrics.gauge(
+        "raftwood_old_passwords",
+        "Users whose old password is still valid.",
+        () -> shared.access().users().get().oldPasswords().size());
     metrics.gauge("raftwood_http_connections", "Open connections.", gate::open);
     metrics.gauge(
         "raftwood_http_body_bytes", "Request bodies being held, in bytes.", this::bodyBytesHeld);

@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.raft.Bundle;
@@ -175,6 +176,11 @@ final class OpenRequest
     Optional<Reply> refusal = revocation();
     refusal.ifPresent(this::respond);
     return refusal.isPresent();
+  }
+
+  @Override
+  public Optional<Login> login() {
+    return context.access().login(exchange);
   }
 
   @Override

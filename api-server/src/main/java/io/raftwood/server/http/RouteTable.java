@@ -152,7 +152,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes(),
         new SlowLogHandler(admin.controls(), shared.slow()).routes(),
         new SlotTableHandler(admin, shared.settings()).routes(),
-        new UserHandler(admin, passwords, access).routes(),
+        new UserHandler(admin, passwords, access, shared.access().check().oldPasswords()).routes(),
         new WhoAmIHandler(shared.access()).routes());
   }
 

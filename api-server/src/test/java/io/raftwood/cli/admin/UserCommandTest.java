@@ -95,6 +95,64 @@ class UserCommandTest {
   }
 
   @Test
+  void aUserKeepsItsChannelsUntilOthersAreNamed() throws IOException {
+    user("secret", "add", "alice");
+    node.hasLevel(7);
+    assertThat(asAlice("p", "add shop --channels a").err()).contains("needs feature level 8");
+    node.hasLevel(FeatureLevel.NEWEST);
+    asAlice("p", "add shop --channels io#/#*,a&b+%");
+    asAlice("q", "passwd shop");
+    assertThat(asAlice("", "confine shop --role read --databases 1").out())
+        .isEqualTo("changed shop: read; databases 1\n");
+    assertThat(asAlice("", "list").out()).containsIgnoringWhitespaces("shop read 1 io#/#*,a&b+% -");
+    asAlice("", "confine shop --channels none");
+    assertThat(asAlice("", "list").out()).containsIgnoringWhitespaces("shop read 1 none");
+    for (String wrong : List.of("", " --channels a,,b", " --role king")) {
+      assertThat(asAlice("", "confine shop" + wrong).exitCode()).isEqualTo(2);
+    }
+    assertThat(asAlice("", "confine alice --role read").err()).contains("last-admin");
+  }
+
+  @Test
+  void anOldPasswordWorksUntilItIsDropped() throws IOException {
+    user("secret", "add", "alice");
+    asAlice("a", "add bob");
+    node.hasLevel(7);
+    assertThat(asAlice("b", "passwd bob --keep-old").err()).contains("needs feature level 8");
+    node.hasLevel(FeatureLevel.NEWEST);
+    asAlice("b", "passwd bob --keep-old");
+    assertThat(asAlice("b", "passwd bob --keep-old").exitCode()).as("repeated").isZero();
+    assertThat(asAlice("c", "passwd bob --keep-old").err()).contains("drop-old-password");
+    asAlice("", "confine bob --databases 0");
+    assertThat(asAlice("", "list").out()).contains("unused");
+    assertThat(passwordsOfBob()).containsExactly("a", "b");
+    assertThat(asAlice("", "list").out()).containsPattern("last sent \\d+ s ago");
+    asAlice("", "drop-old-password bob");
+    assertThat(passwordsOfBob()).containsExactly("b");
+
+    asAlice("c", "passwd bob --keep-old");
+    assertThat(asAlice("", "list").out()).contains("unused");
+    asAlice("a", "passwd bob");
+    assertThat(passwordsOfBob()).containsExactly("a");
+  }
+
+  private List<String> passwordsOfBob() throws IOException {
+    List<String> valid = new ArrayList<>();
+    for (String password : List.of("a", "b", "c")) {
+      if (kv("put", "k", "v", "--user", "bob", file("bob", password)).exitCode() == 0) {
+        valid.add(password);
+      }
+    }
+    return valid;
+  }
+
+  private CliRun asAlice(String input, String line) throws IOException {
+    List<Object> arguments = new ArrayList<>(List.of(line.split(" ")));
+    arguments.addAll(List.of("--user", "alice", file("own", "secret")));
+    return user(input, arguments.toArray());
+  }
+
+  @Test
   void theOriginalsFileIsImported() throws IOException {
     Path htpasswd = file("htpasswd", "# users\nhuststore:hust:store\n\nreader:r\n");
     CliRun run = user("", "import-htpasswd", htpasswd);

@@ -11,6 +11,7 @@ import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -106,7 +107,9 @@ final class FakeMeta {
     }
     OverlayBatch batch = new OverlayBatch(store);
     Bytes encoded = ClusterMachine.command(command, Optional.empty()).payload();
-    Bytes result = machine.apply(new ApplyContext(batch, ++revision, clockMillis), encoded);
+    Bytes result =
+        machine.apply(
+            new ApplyContext(batch, ++revision, clockMillis, FeatureLevel.NEWEST), encoded);
     store.commit(batch);
     return CompletableFuture.completedFuture(ClusterResultCodec.decode(result));
   }

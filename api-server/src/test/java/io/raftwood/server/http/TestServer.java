@@ -6,6 +6,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.kv.DatabaseSet;
@@ -13,6 +14,7 @@ import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.client.settings.HttpsSettings;
@@ -135,7 +137,22 @@ public final class TestServer implements AutoCloseable {
 
   /** From now on the user {@code name} has only {@code databases}. */
   public void confine(String name, DatabaseSet databases) {
-    admin.meta().propose(new ClusterCommand.ConfineUser(name, databases)).join();
+    admin.meta().propose(new ClusterCommand.ChangeUser(name, UserChange.of(databases))).join();
+  }
+
+  /** From now on the user {@code name} has only the channels of {@code patterns}. */
+  public void confineToChannels(String name, String patterns) {
+    UserChange change =
+        new UserChange(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(ChannelSet.parse(patterns).orElseThrow()),
+            false);
+    admin.meta().propose(new ClusterCommand.ChangeUser(name, change)).join();
+  }
+
+  public void remove(String name) {
+    admin.meta().propose(new ClusterCommand.RemoveUser(name)).join();
   }
 
   /** From now on the node has the present users only, as after a crash without a majority. */

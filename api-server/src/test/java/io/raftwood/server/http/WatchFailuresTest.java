@@ -158,7 +158,7 @@ class WatchFailuresTest {
       server.user("bob", "pb", Role.READ);
       client.send("v");
 
-      assertThat(client.read().orElseThrow().status()).isEqualTo(401);
+      assertThat(client.read().orElseThrow().status()).isEqualTo(403);
       assertThat(server.store.size()).isZero();
     }
   }

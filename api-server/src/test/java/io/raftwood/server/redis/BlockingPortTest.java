@@ -7,6 +7,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryBlocking;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
@@ -195,6 +196,25 @@ class BlockingPortTest {
   }
 
   @Test
+  void aWaitOutlastsNewRightsButNotItsPassword() throws IOException {
+    try (RespClient client = connect("anna")) {
+      client.send(request("BRPOP", "q", "0"));
+      awaitBlocked(1);
+      server.http.confine("anna", DatabaseSet.of(0, 1));
+      server.reviewUsers();
+      admin.ask("RPUSH", "q", "a");
+      assertThat(client.reply()).isEqualTo(request("q", "a"));
+
+      client.send(request("BRPOP", "q", "0"));
+      awaitBlocked(1);
+      server.http.user("anna", "other", Role.READ, Role.WRITE);
+      admin.ask("RPUSH", "q", "b");
+      assertThat(client.rest()).isEmpty();
+      assertThat(admin.ask("LLEN", "q")).isEqualTo(":1\r\n");
+    }
+  }
+
+  @Test
   void aUserWhoLosesARoleStopsWaiting() throws IOException {
     try (RespClient client = connect("anna")) {
       client.send(request("BRPOP", "q", "0"));
@@ -202,8 +222,7 @@ class BlockingPortTest {
 
       server.http.user("anna", "p", Role.READ);
 
-      assertThat(client.reply()).startsWith("-NOAUTH ");
-      assertThat(client.ask("AUTH", "anna", "p")).isEqualTo("+OK\r\n");
+      assertThat(client.reply()).startsWith("-NOPERM ");
       assertThat(client.ask("BRPOP", "q", "0")).startsWith("-NOPERM ");
     }
   }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,5 +143,81 @@ class ConfinedUserTest {
     assertThat(post("root", put, "p")).isEmpty();
     RawClient.Response me = server.http.ask("GET", "/whoami", LOGIN);
     assertThat(new String(me.body(), UTF_8)).contains("\"roles\":[\"read\"],\"databases\":[1,2]");
+  }
+
+  @Test
+  void channelsAreConfinedAsInRedis() throws Exception {
+    String no = "-NOPERM this user has no permissions to access one of the channels";
+    server.http.confineToChannels("shop", "shop.*,news");
+    try (RespClient own = server.connect();
+        RespClient other = server.connect()) {
+      other.ask("AUTH", "root", "p");
+      other.ask("SUBSCRIBE", "blog");
+      other.ask("PSUBSCRIBE", "b*");
+      own.ask("AUTH", "shop", "p");
+      assertThat(own.ask("SUBSCRIBE", "news", "blog")).startsWith(no);
+      assertThat(own.ask("PSUBSCRIBE", "shop.a*")).startsWith(no);
+      assertThat(own.ask("PSUBSCRIBE", "shop.*")).endsWith(":1\r\n");
+      assertThat(run("PUBSUB NUMPAT", "PUBSUB NUMSUB blog")).isEqualTo(":1 *2 $4 blog :0");
+      String script = "EVAL \"return redis.call('publish',ARGV[1],'m')\" 0 ";
+      assertThat(run("SELECT 1", script + "shop.a", script + "blog")).startsWith("+OK :1 " + no);
+      assertThat(own.reply()).contains("shop.a");
+      assertThat(run("MULTI", "PUBLISH blog m", "EXEC")).contains(no, "-EXECABORT");
+    }
+  }
+
+  @Test
+  void newChannelsBindSubscriptionsAndTransactions() throws Exception {
+    try (RespClient keeps = server.connect();
+        RespClient loses = server.connect();
+        RespClient publisher = server.connect()) {
+      for (RespClient client : List.of(keeps, loses, publisher)) {
+        client.ask("AUTH", "shop", "p");
+      }
+      keeps.ask("PSUBSCRIBE", "*");
+      loses.ask("SUBSCRIBE", "blog");
+      publisher.ask("MULTI");
+      publisher.ask("PUBLISH", "blog", "m");
+      server.http.confineToChannels("shop", "news");
+      server.reviewUsers();
+      assertThat(loses.rest()).isEmpty();
+      assertThat(publisher.ask("EXEC")).startsWith("-NOPERM ");
+      post("root", "/redis", "PUBLISH blog m\nPUBLISH news m");
+      assertThat(keeps.reply()).contains("news");
+    }
+  }
+
+  @Test
+  void aConnectionGoesOnWithNewRolesAndDatabases() throws Exception {
+    server.http.hasLevel(FeatureLevel.NEWEST);
+    try (RespClient client = server.connect()) {
+      client.ask("AUTH", "shop", "p");
+      client.ask("MULTI");
+      post("root", "/admin/users/confine?name=shop&databases=0,1,2", "");
+      client.ask("INCR", "k");
+      assertThat(client.ask("EXEC")).isEqualTo("*1\r\n:1\r\n");
+      post("root", "/admin/users/confine?name=shop&roles=read", "");
+      assertThat(client.ask("INCR", "k")).startsWith("-NOPERM ");
+      post("root", "/admin/users/put?name=shop&rule=any&roles=write", "p");
+      assertThat(client.ask("INCR", "k")).isEqualTo(":2\r\n");
+      post("root", "/admin/users/put?name=shop&rule=password", "p");
+      assertThat(client.send("INCR k\r\n").rest()).isEmpty();
+    }
+  }
+
+  @Test
+  void noMistakeInTheAdminApiGrantsAllChannels() throws Exception {
+    String put = "/admin/users/put?name=shop&rule=any&roles=read";
+    server.http.hasLevel(7);
+    assertThat(post("root", put + "&channels=a", "p")).startsWith("level-too-low");
+    server.http.hasLevel(FeatureLevel.NEWEST);
+    for (String value :
+        List.of("", "=", "=a,", "=a,%20b", "=%ff", "=" + "a".repeat(513), "=all&channels=a")) {
+      assertThat(post("root", put + "&channels" + value, "p"))
+          .isEqualTo("malformed-parameter:channels");
+    }
+    assertThat(post("root", put + "&channel=a", "p")).endsWith("channel, use channels");
+    assertThat(post("root", "/admin/users/confine?name=root&channels=a", ""))
+        .isEqualTo("confined-admin");
   }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.change.Message;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.redis.machine.CommandTable;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Sends every command and endpoint as a user of database 1. They come from the server's own tables,
  * so new ones are covered. Names and values in databases 0 and 2 contain {@link #SECRET}, which no
- * request of that user does.
+ * request of that user does. So do names and messages of the channels that it lacks.
  */
 class DatabaseIsolationTest {
   private static final String SECRET = "secret";
@@ -53,7 +55,7 @@ class DatabaseIsolationTest {
               + " 0");
 
   private static final List<String> LOCAL_ARGUMENTS =
-      split(",0,2,s,*,__key*,__keyevent@0__:set __keyevent@2__:set,everything,on bcast");
+      split(",0,2,s,*,__key*,news,n*,__keyevent@0__:set __keyevent@2__:set,everything,on bcast");
 
   /** Endpoints that are open to the user because they show no key. */
   private static final Set<String> WITHOUT_KEYS =
@@ -77,15 +79,26 @@ class DatabaseIsolationTest {
     server.http.user("root", "p", Role.values());
     server.http.user("shop", "p", Role.READ, Role.WRITE);
     server.http.confine("shop", DatabaseSet.of(1));
+    // With the channels of all notifications, only its databases keep it from those of others.
+    server.http.confineToChannels("shop", "own*,__key*");
     FOREIGN.forEach(database -> fill(database, SECRET));
     server.http.redis.onEvents(
         events ->
             events.stream()
-                .filter(event -> event instanceof KeyEvent key && key.database() != 1)
+                .filter(DatabaseIsolationTest::isForeign)
                 .forEach(event -> foreignEvents.incrementAndGet()));
     neighbour = server.connect();
     neighbour.ask("HELLO", "2", "AUTH", "root", "p", "SETNAME", SECRET);
     neighbour.ask("SUBSCRIBE", "__keyspace@2__:" + SECRET);
+    neighbour.ask("SUBSCRIBE", SECRET);
+    neighbour.ask("SSUBSCRIBE", SECRET);
+  }
+
+  private static boolean isForeign(Event event) {
+    return event instanceof KeyEvent key && key.database() != 1
+        || event instanceof Message message
+            && message.scope() != Message.Scope.INTERNAL
+            && !message.channel().startsWith(Bytes.utf8("own"));
   }
 
   @AfterEach
@@ -181,11 +194,13 @@ class DatabaseIsolationTest {
         reply = clients.get(0).send(request + "\r\n").line();
         replies.append(reply);
       }
+      exchange("AUTH root p\r\nPUBLISH news @\r\nSPUBLISH news @\r\n".replace("@", SECRET));
       exchange("AUTH root p\r\nSET @ @\r\nSELECT 2\r\nSET @ @\r\n".replace("@", SECRET));
       assertThat(neighbour.reply()).contains(SECRET);
       for (RespClient client : clients) {
         // Unsubscribing waits for the messages that are on their way.
-        replies.append(client.send("UNSUBSCRIBE\r\nPUNSUBSCRIBE\r\nGET s\r\nQUIT\r\n").rest());
+        replies.append(
+            client.send("UNSUBSCRIBE\r\nPUNSUBSCRIBE\r\nSUNSUBSCRIBE\r\nGET s\r\nQUIT\r\n").rest());
       }
     } finally {
       for (RespClient client : clients) {
@@ -221,6 +236,19 @@ class DatabaseIsolationTest {
     }
     for (CommandSignature form : CommandTable.forms()) {
       if (Set.of("copy", "hgetall", "keys", "move", "pubsub|channels").contains(form.name())) {
+        assertThat(crosses(form)).as(form.name()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void theChecksNoticeAUserOfAllChannels() throws IOException {
+    server.http.confineToChannels("shop", "all");
+    for (String command : List.of("psubscribe", "ssubscribe", "subscribe")) {
+      assertThat(overhears(command)).as(command).isTrue();
+    }
+    for (CommandSignature form : CommandTable.forms()) {
+      if (form.name().matches("s?publish|pubsub\\|(shard)?channels")) {
         assertThat(crosses(form)).as(form.name()).isTrue();
       }
     }

@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
@@ -90,7 +91,16 @@ class OpenHttpRequestsTest {
 
     server.http.user("anna", "p", Role.READ);
 
-    assertThat(replies.join()).startsWith("+OK\r\n-NOAUTH ");
+    assertThat(replies.join()).startsWith("+OK\r\n-NOPERM ");
+  }
+
+  @Test
+  void aResponseIsCutOffWithItsPassword() {
+    CompletableFuture<String> replies = start("anna", "", "PING\nBLPOP q 0\nSET k v");
+    awaitBlocked();
+    server.http.user("anna", "other", Role.READ, Role.WRITE);
+    assertThatThrownBy(replies::join).hasCauseInstanceOf(IOException.class);
+    assertThat(run("root", "EXISTS k")).isEqualTo(":0\r\n");
   }
 
   @Test

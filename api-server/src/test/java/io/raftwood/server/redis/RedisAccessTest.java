@@ -236,49 +236,60 @@ class RedisAccessTest {
   }
 
   @Test
-  void aUserWhoIsChangedIsAskedAgain() throws IOException {
+  void aConnectionEndsWithItsPassword() throws IOException {
     try (RespClient client = server.connect()) {
       assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
       assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
       server.http.user("bert", "pb", Role.READ);
       assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
       server.http.user("anna", "other", Role.READ);
-      assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
+      assertThat(client.send("GET k\r\n").rest()).isEmpty();
     }
   }
 
   @Test
-  void whoIsLoggedOutInsideATransactionCanLogInAndNoPartOfItIsDone() throws IOException {
-    try (RespClient client = server.connect()) {
+  void noPartOfATransactionIsDoneAfterItsPasswordIsRevoked() throws IOException {
+    try (RespClient client = server.connect();
+        RespClient reader = server.connect()) {
       client.ask("AUTH", "pd");
       client.ask("MULTI");
       assertThat(client.ask("SET", "a", "1")).isEqualTo("+QUEUED\r\n");
       server.http.user("default", "new", Role.READ, Role.WRITE, Role.ADMIN);
-
-      assertThat(client.ask("SET", "b", "1")).isEqualTo(UNKNOWN);
-      assertThat(client.ask("AUTH", "pd")).isEqualTo(WRONG);
-      assertThat(client.ask("AUTH", "new")).isEqualTo("+OK\r\n");
-      assertThat(client.ask("SET", "c", "1")).isEqualTo("+QUEUED\r\n");
-      assertThat(client.ask("EXEC")).startsWith("-EXECABORT ");
+      assertThat(client.send("SET b 1\r\nAUTH new\r\nSET c 1\r\nEXEC\r\n").rest()).isEmpty();
+      reader.ask("AUTH", "anna", "pa");
       for (String key : List.of("a", "b", "c")) {
-        assertThat(client.ask("GET", key)).isEqualTo("$-1\r\n");
+        assertThat(reader.ask("GET", key)).isEqualTo("$-1\r\n");
       }
     }
   }
 
   @Test
-  void theEndOfATransactionEndsItForWhoWasLoggedOut() throws IOException {
+  void aWriteInFlightGetsItsReplyBeforeTheConnectionEnds() throws IOException {
+    server.store.fail(
+        new IllegalStateException(),
+        whileWriting -> {
+          server.http.user("default", "new", Role.values());
+          server.reviewUsers();
+          return false;
+        });
     try (RespClient client = server.connect()) {
-      for (String end : List.of("EXEC", "DISCARD")) {
-        assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
-        client.ask("WATCH", "k");
-        client.ask("MULTI");
-        server.http.user("anna", "pa", Role.READ);
+      client.ask("AUTH", "pd");
+      assertThat(client.send("INCR k\r\nPING\r\nINCR k\r\n").rest()).isEqualTo(":1\r\n");
+    }
+  }
 
-        assertThat(client.ask(end)).isEqualTo(UNKNOWN);
-        assertThat(client.ask("HELLO", "2", "AUTH", "anna", "pa")).startsWith("*14\r\n");
-        assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
-      }
+  /** Not even with the same hash, and although no connection has seen the user missing. */
+  @Test
+  void aUserWhoIsCreatedAgainInheritsNoConnection() throws IOException {
+    try (RespClient byPassword = server.connect();
+        RespClient byCertificate = new RespClient(encrypted(TestCertificates.client("anna")))) {
+      byPassword.ask("AUTH", "anna", "pa");
+      assertThat(byCertificate.ask("PING")).isEqualTo("+PONG\r\n");
+      server.http.remove("anna");
+      server.http.user("anna", "pa", Role.READ);
+      server.reviewUsers();
+      assertThat(byPassword.rest()).isEmpty();
+      assertThat(byCertificate.rest()).isEmpty();
     }
   }
 
@@ -345,11 +356,7 @@ class RedisAccessTest {
     try (RespClient client = new RespClient(encrypted(TestCertificates.client("bert")))) {
       assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
       server.http.user("anna", "other", Role.READ);
-
-      assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
-      assertThat(client.ask("SET", "k", "1")).isEqualTo(UNKNOWN);
-      assertThat(client.ask("RESET")).isEqualTo("+RESET\r\n");
-      assertThat(client.ask("SET", "k", "1")).isEqualTo("+OK\r\n");
+      assertThat(client.send("GET k\r\n").rest()).isEmpty();
     }
   }
 
@@ -377,8 +384,7 @@ class RedisAccessTest {
       assertThat(byCertificate.ask("GET", "k")).isEqualTo("+QUEUED\r\n");
       server.http.confine("anna", DatabaseSet.of(1));
       assertThat(byCertificate.ask("EXEC")).startsWith("-NOPERM ");
-      assertThat(byPassword.ask("GET", "k")).isEqualTo(UNKNOWN);
-      byPassword.ask("AUTH", "anna", "pa");
+
       assertThat(byPassword.ask("GET", "k")).startsWith("-NOPERM ");
     }
   }

@@ -159,6 +159,11 @@ public final class TestRedis implements AutoCloseable {
     endpoint.stop(grace);
   }
 
+  /** What a node's ticker does. */
+  void reviewUsers() {
+    endpoint.clients().reviewUsers();
+  }
+
   Collection<Session> sessions() {
     return endpoint.clients().sessions();
   }

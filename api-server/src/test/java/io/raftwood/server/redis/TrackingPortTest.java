@@ -137,6 +137,17 @@ class TrackingPortTest {
   }
 
   @Test
+  void trackingGoesOnInTheUsersNewDatabases() throws IOException {
+    RespClient anna = connect("3 AUTH anna p");
+    ask(anna, "CLIENT TRACKING ON BCAST");
+    server.http.confine("anna", DatabaseSet.of(3));
+    server.reviewUsers();
+    assertThat(anna.reply()).isEqualTo(">2\r\n$10\r\ninvalidate\r\n_\r\n");
+    ask(writer, "SELECT 2; SET secret 1; SELECT 3; SET own 1");
+    assertThat(anna.reply()).isEqualTo(invalidations("own"));
+  }
+
+  @Test
   void aRefusalChangesNothing() throws IOException {
     ask(client, "CLIENT TRACKING ON BCAST NOLOOP PREFIX ab");
     for (String options :

@@ -282,7 +282,7 @@ class TransactionsTest {
       assertThat(last(one, "MULTI", "GET k", "EXEC")).isEqualTo("*1\r\n$-1\r\n");
       assertThat(last(one, "MULTI", "GET k")).isEqualTo(QUEUED);
       closed.http.user("anna", "pa", Role.WRITE);
-      assertThat(one.ask("EXEC")).startsWith("-NOAUTH ");
+      assertThat(one.ask("EXEC")).startsWith("-NOPERM ");
     }
   }
 

@@ -10,10 +10,12 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.redis.ChannelSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -210,16 +212,17 @@ public sealed interface ClusterCommand {
    *
    * @param rule the precondition
    * @param name the user's name
-   * @param roles what the user may do; with {@link UserRule#PASSWORD} the present roles stay
+   * @param roles what the user may do; ignored by the rules that change only the password
    * @param password hashed by the proposer, who also drew the salt
-   * @param databases empty to keep the present ones; a new user then gets all
+   * @param databases empty to keep the present ones; a new user then gets all. So for channels
    */
   record PutUser(
       UserRule rule,
       String name,
       Set<Role> roles,
       PasswordHash password,
-      Optional<DatabaseSet> databases)
+      Optional<DatabaseSet> databases,
+      Optional<ChannelSet> channels)
       implements ClusterCommand {
     public PutUser {
       UserRecord.checkName(name);
@@ -227,9 +230,9 @@ public sealed interface ClusterCommand {
       databases.ifPresent(UserRecord::checkDatabases);
     }
 
-    /** A command that names no databases. */
+    /** A command that names no databases or channels. */
     public PutUser(UserRule rule, String name, Set<Role> roles, PasswordHash password) {
-      this(rule, name, roles, password, Optional.empty());
+      this(rule, name, roles, password, Optional.empty(), Optional.empty());
     }
 
     @Override
@@ -238,16 +241,15 @@ public sealed interface ClusterCommand {
     }
   }
 
-  /** Replaces a user's databases, and keeps the password and the roles. */
-  record ConfineUser(String name, DatabaseSet databases) implements ClusterCommand {
-    public ConfineUser {
+  /** Changes an existing user. */
+  record ChangeUser(String name, UserChange change) implements ClusterCommand {
+    public ChangeUser {
       UserRecord.checkName(name);
-      UserRecord.checkDatabases(databases);
     }
 
     @Override
     public <R> R dispatch(Handler<R> handler) {
-      return handler.confineUser(this);
+      return handler.changeUser(this);
     }
   }
 
@@ -260,7 +262,9 @@ public sealed interface ClusterCommand {
     /** The user exists, and only the password changes. */
     PASSWORD,
     /** No precondition: an existing user is overwritten. */
-    ANY
+    ANY,
+    /** As {@link #PASSWORD}, but the present one stays valid. There is no old one yet. */
+    ROTATE
   }
 
   /** Removes a user; refused for the last one with {@link Role#ADMIN}. */
@@ -482,7 +486,7 @@ public sealed interface ClusterCommand {
 
     R putUser(PutUser command);
 
-    R confineUser(ConfineUser command);
+    R changeUser(ChangeUser command);
 
     R removeUser(RemoveUser command);
 

@@ -20,7 +20,7 @@ import io.raftwood.cluster.command.ClusterCommand.AddNode;
 import io.raftwood.cluster.command.ClusterCommand.BeginCacheEpoch;
 import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterCommand.ChangePlacement;
-import io.raftwood.cluster.command.ClusterCommand.ConfineUser;
+import io.raftwood.cluster.command.ClusterCommand.ChangeUser;
 import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
 import io.raftwood.cluster.command.ClusterCommand.FormCluster;
 import io.raftwood.cluster.command.ClusterCommand.IssueTableId;
@@ -39,10 +39,12 @@ import io.raftwood.cluster.command.ClusterCommand.SetRule;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.redis.ChannelSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +54,8 @@ public final class ClusterCommandCodec {
   private static final int REVOKE_CERTIFICATES = 28;
   private static final int PUT_CONFINED_USER = 29;
   private static final int CONFINE_USER = 30;
+  private static final int PUT_EXTENDED_USER = 119;
+  private static final int CHANGE_USER = 120;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -99,15 +103,30 @@ public final class ClusterCommandCodec {
                       f.list(ChangePlacement::marks, MARK),
                       f.list(ChangePlacement::groups, PREFERENCE),
                       f.counter(ChangePlacement::expectedEpoch)))
+          .add(
+              PUT_EXTENDED_USER,
+              PutUser.class,
+              user -> user.channels().isPresent() || user.rule() == UserRule.ROTATE,
+              ClusterCommandCodec::extendedUser)
           .add(20, PutUser.class, user -> user.databases().isEmpty(), f -> user(f, false))
           .add(PUT_CONFINED_USER, PutUser.class, f -> user(f, true))
           .add(
               CONFINE_USER,
-              ConfineUser.class,
+              ChangeUser.class,
+              command -> command.change().isOfDatabasesOnly(),
               f ->
-                  new ConfineUser(
-                      f.text(ConfineUser::name),
-                      f.field(ConfineUser::databases, DatabaseSet.LAYOUT)))
+                  new ChangeUser(
+                      f.text(ChangeUser::name),
+                      UserChange.of(
+                          f.field(
+                              command -> command.change().databases().orElseThrow(),
+                              DatabaseSet.LAYOUT))))
+          .add(
+              CHANGE_USER,
+              ChangeUser.class,
+              f ->
+                  new ChangeUser(
+                      f.text(ChangeUser::name), f.field(ChangeUser::change, UserChange.LAYOUT)))
           .add(21, RemoveUser.class, f -> new RemoveUser(f.text(RemoveUser::name)))
           .add(22, IssueTableId.class, f -> new IssueTableId(f.counter(IssueTableId::id)))
           .add(
@@ -215,6 +234,9 @@ public final class ClusterCommandCodec {
   /** The feature level from which on {@code command} may be in a log. */
   public static int level(Bytes command) {
     int tag = command.length() > 1 ? command.at(1) : 0;
+    if (tag == PUT_EXTENDED_USER || tag == CHANGE_USER) {
+      return Feature.USER_CHANGES.level();
+    }
     if (tag >= CHANGE_SPLIT) {
       return tag == SET_PINS ? Feature.PINS.level() : Feature.SPLITS.level();
     }
@@ -226,13 +248,25 @@ public final class ClusterCommandCodec {
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {
     return new PutUser(
-        f.oneOf(PutUser::rule, List.of(UserRule.values())),
+        f.oneOf(
+            PutUser::rule, List.of(UserRule.NEW, UserRule.FIRST, UserRule.PASSWORD, UserRule.ANY)),
         f.text(PutUser::name),
         Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
         f.field(PutUser::password, PasswordHash.LAYOUT),
         withDatabases
             ? Optional.of(f.field(user -> user.databases().orElseThrow(), DatabaseSet.LAYOUT))
-            : Optional.empty());
+            : Optional.empty(),
+        Optional.empty());
+  }
+
+  private static PutUser extendedUser(Fields<PutUser> f) {
+    return new PutUser(
+        f.oneOf(PutUser::rule, List.of(UserRule.values())),
+        f.text(PutUser::name),
+        Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
+        f.field(PutUser::password, PasswordHash.LAYOUT),
+        f.optional(PutUser::databases, DatabaseSet.LAYOUT),
+        f.optional(PutUser::channels, ChannelSet.LAYOUT));
   }
 
   private static RecoverCluster recovery(Fields<RecoverCluster> f, boolean withSharding) {

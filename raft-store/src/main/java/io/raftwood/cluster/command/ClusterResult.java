@@ -61,8 +61,10 @@ public sealed interface ClusterResult {
     LAST_ADMIN,
     /** There are {@link Users#COUNT_MAX} users. */
     TOO_MANY,
-    /** An admin would lack a database. */
-    CONFINED_ADMIN
+    /** An admin would lack a database or a channel. */
+    CONFINED_ADMIN,
+    /** The user still has the old password of an earlier rotation. */
+    HAS_OLD_PASSWORD
   }
 
   /** The id of the slot table was not issued, or is not good. */

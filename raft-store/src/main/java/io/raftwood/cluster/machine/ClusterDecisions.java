@@ -18,7 +18,7 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
 
   ClusterDecisions(ClusterState state, ApplyContext context) {
     this.state = state;
-    this.users = new UserDecisions(state, context.revision());
+    this.users = new UserDecisions(state, context.revision(), context.level());
     this.table = new TableDecisions(state, context.clockMillis());
   }
 
@@ -80,8 +80,8 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
-  public ClusterResult confineUser(ClusterCommand.ConfineUser command) {
-    return users.confine(command);
+  public ClusterResult changeUser(ClusterCommand.ChangeUser command) {
+    return users.change(command);
   }
 
   @Override

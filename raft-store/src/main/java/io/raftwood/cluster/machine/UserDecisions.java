@@ -5,10 +5,13 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.UserRefusal;
+import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.Feature;
+import io.raftwood.redis.ChannelSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +21,12 @@ import java.util.Optional;
 final class UserDecisions {
   private final ClusterState state;
   private final long revision;
+  private final int level;
 
-  UserDecisions(ClusterState state, long revision) {
+  UserDecisions(ClusterState state, long revision, int level) {
     this.state = state;
     this.revision = revision;
+    this.level = level;
   }
 
   ClusterResult put(ClusterCommand.PutUser command) {
@@ -31,8 +36,8 @@ final class UserDecisions {
     if (objection.isPresent()) {
       return new ClusterResult.UserRefused(objection.get());
     }
-    boolean keepsRoles = command.rule() == UserRule.PASSWORD;
-    UserRecord written =
+    boolean keepsRoles = command.rule() == UserRule.PASSWORD || command.rule() == UserRule.ROTATE;
+    return write(
         new UserRecord(
             command.name(),
             keepsRoles ? present.orElseThrow().roles() : command.roles(),
@@ -40,13 +45,30 @@ final class UserDecisions {
                 .databases()
                 .or(() -> present.map(UserRecord::databases))
                 .orElse(DatabaseSet.ALL),
+            command.channels().or(() -> present.map(UserRecord::channels)).orElse(ChannelSet.ALL),
             command.password(),
-            revision);
-    if (written.may(Role.ADMIN) && !written.databases().isAll()) {
+            present.flatMap(user -> oldPassword(user, command)),
+            present
+                .map(UserRecord::created)
+                .orElse(Feature.USER_CHANGES.isEnabledAt(level) ? revision : 0),
+            revision));
+  }
+
+  /** A command that repeats the present hash changes no password. */
+  private static Optional<PasswordHash> oldPassword(
+      UserRecord user, ClusterCommand.PutUser command) {
+    if (command.password().equals(user.password())) {
+      return user.oldPassword();
+    }
+    return command.rule() == UserRule.ROTATE ? Optional.of(user.password()) : Optional.empty();
+  }
+
+  private ClusterResult write(UserRecord written) {
+    if (written.may(Role.ADMIN) && !(written.databases().isAll() && written.channels().isAll())) {
       return new ClusterResult.UserRefused(UserRefusal.CONFINED_ADMIN);
     }
-    List<UserRecord> others = without(users, command.name());
-    if (present.isPresent() && noAdmin(others) && !written.may(Role.ADMIN)) {
+    List<UserRecord> others = without(state.users(), written.name());
+    if (noAdmin(others) && !written.may(Role.ADMIN)) {
       return new ClusterResult.UserRefused(UserRefusal.LAST_ADMIN);
     }
     others.add(written);
@@ -55,24 +77,9 @@ final class UserDecisions {
 
   private static Optional<UserRefusal> objection(
       Users users, Optional<UserRecord> present, ClusterCommand.PutUser command) {
-    switch (command.rule()) {
-      case FIRST:
-        if (!users.list().isEmpty()) {
-          return Optional.of(UserRefusal.NOT_FIRST);
-        }
-        break;
-      case NEW:
-        if (present.isPresent()) {
-          return Optional.of(UserRefusal.EXISTS);
-        }
-        break;
-      case PASSWORD:
-        if (present.isEmpty()) {
-          return Optional.of(UserRefusal.ABSENT);
-        }
-        break;
-      default:
-        break;
+    Optional<UserRefusal> unmet = unmetRule(users, present, command);
+    if (unmet.isPresent()) {
+      return unmet;
     }
     if (users.list().isEmpty() && !command.roles().contains(Role.ADMIN)) {
       return Optional.of(UserRefusal.FIRST_NOT_ADMIN);
@@ -81,19 +88,28 @@ final class UserDecisions {
     return full ? Optional.of(UserRefusal.TOO_MANY) : Optional.empty();
   }
 
-  ClusterResult confine(ClusterCommand.ConfineUser command) {
+  private static Optional<UserRefusal> unmetRule(
+      Users users, Optional<UserRecord> present, ClusterCommand.PutUser command) {
+    return switch (command.rule()) {
+      case FIRST -> users.list().stream().findFirst().map(user -> UserRefusal.NOT_FIRST);
+      case NEW -> present.map(user -> UserRefusal.EXISTS);
+      case PASSWORD -> present.isEmpty() ? Optional.of(UserRefusal.ABSENT) : Optional.empty();
+      case ROTATE ->
+          present.isEmpty()
+              ? Optional.of(UserRefusal.ABSENT)
+              : present
+                  .filter(user -> !user.password().equals(command.password()))
+                  .flatMap(UserRecord::oldPassword)
+                  .map(old -> UserRefusal.HAS_OLD_PASSWORD);
+      case ANY -> Optional.empty();
+    };
+  }
+
+  ClusterResult change(ClusterCommand.ChangeUser command) {
     return state
         .users()
         .find(command.name())
-        .map(
-            user ->
-                put(
-                    new ClusterCommand.PutUser(
-                        UserRule.ANY,
-                        user.name(),
-                        user.roles(),
-                        user.password(),
-                        Optional.of(command.databases()))))
+        .map(user -> write(command.change().appliedTo(user, revision)))
         .orElse(new ClusterResult.UserRefused(UserRefusal.ABSENT));
   }
 

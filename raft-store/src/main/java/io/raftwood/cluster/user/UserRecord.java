@@ -2,8 +2,10 @@ package io.raftwood.cluster.user;
 
 import io.raftwood.bytes.NameRule;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.redis.ChannelSet;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,11 +14,22 @@ import java.util.Set;
  * @param name 1..64 characters of {@code A-Z a-z 0-9 _ . @ -}
  * @param roles what the user may do; at least one
  * @param databases where the roles apply; at least one, and all for an admin
+ * @param channels those of pub/sub; all for an admin
  * @param password as it is kept
+ * @param oldPassword valid too, during a rotation
+ * @param created the revision that created the user, which tells it from an earlier one of its
+ *     name; 0 if that was below feature level 8
  * @param version the meta group's revision that wrote this record: it differs after every change
  */
 public record UserRecord(
-    String name, Set<Role> roles, DatabaseSet databases, PasswordHash password, long version) {
+    String name,
+    Set<Role> roles,
+    DatabaseSet databases,
+    ChannelSet channels,
+    PasswordHash password,
+    Optional<PasswordHash> oldPassword,
+    long created,
+    long version) {
 
   public UserRecord {
     checkName(name);
@@ -24,9 +37,9 @@ public record UserRecord(
     checkDatabases(databases);
   }
 
-  /** A user of all databases. */
+  /** A user of all databases and channels. */
   public UserRecord(String name, Set<Role> roles, PasswordHash password, long version) {
-    this(name, roles, DatabaseSet.ALL, password, version);
+    this(name, roles, DatabaseSet.ALL, ChannelSet.ALL, password, Optional.empty(), 0, version);
   }
 
   public static boolean isName(String name) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.redis.ChannelSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,18 +30,24 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
   /** Set among the roles if databases follow. A build that would ignore them rejects this bit. */
   private static final int CONFINED = 0x80;
 
+  /** Likewise for the fields of feature level 8. */
+  private static final int EXTENDED = 0x40;
+
   private static final Layout<UserRecord> USER =
       f -> {
         String name = f.text(UserRecord::name);
-        int bits =
-            f.u8(user -> Role.bits(user.roles()) | (user.databases().isAll() ? 0 : CONFINED));
+        int bits = f.u8(Users::bits);
+        boolean extended = (bits & EXTENDED) != 0;
         return new UserRecord(
             name,
-            Role.ofBits(bits & ~CONFINED),
+            Role.ofBits(bits & ~(CONFINED | EXTENDED)),
             (bits & CONFINED) == 0
                 ? DatabaseSet.ALL
                 : f.field(UserRecord::databases, DatabaseSet.LAYOUT),
+            extended ? f.field(UserRecord::channels, ChannelSet.LAYOUT) : ChannelSet.ALL,
             f.field(UserRecord::password, PasswordHash.LAYOUT),
+            extended ? f.optional(UserRecord::oldPassword, PasswordHash.LAYOUT) : Optional.empty(),
+            extended ? f.counter(UserRecord::created) : 0,
             f.counter(UserRecord::version));
       };
 
@@ -54,6 +61,19 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
   /** Creates a confirmed list. */
   public Users(long version, List<UserRecord> list) {
     this(version, list, true);
+  }
+
+  private static int bits(UserRecord user) {
+    boolean extended =
+        !user.channels().isAll() || user.oldPassword().isPresent() || user.created() != 0;
+    return Role.bits(user.roles())
+        | (user.databases().isAll() ? 0 : CONFINED)
+        | (extended ? EXTENDED : 0);
+  }
+
+  /** The old passwords of the users that are in a rotation. */
+  public List<PasswordHash> oldPasswords() {
+    return list.stream().flatMap(user -> user.oldPassword().stream()).toList();
   }
 
   /** A copy marked as unconfirmed, for users read from the local replica. */

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.Invocation.Route;
@@ -44,7 +45,7 @@ public final class InvocationCodec {
             .u64(invocation.seed())
             .varint(arguments.size());
     arguments.forEach(writer::sized);
-    boolean confined = !invocation.allowed().isAll();
+    boolean confined = !invocation.allowed().isAll() || !invocation.channels().isAll();
     if (!invocation.route().equals(Route.FIRST_SLOT) || invocation.flushable() != 0 || confined) {
       writer.u16(invocation.route().byName()).u16(invocation.route().byTag());
     }
@@ -53,6 +54,9 @@ public final class InvocationCodec {
     }
     if (confined) {
       writer.u16(invocation.allowed().bits());
+    }
+    if (!invocation.channels().isAll()) {
+      writer.raw(ChannelSet.LAYOUT.encode(invocation.channels()));
     }
     return writer.toBytes();
   }
@@ -89,13 +93,16 @@ public final class InvocationCodec {
       Route route = Route.FIRST_SLOT;
       int flushable = 0;
       DatabaseSet allowed = DatabaseSet.ALL;
+      ChannelSet channels = ChannelSet.ALL;
       if (count <= maxArguments && reader.remaining() > 0) {
         route = new Route(reader.u16(), reader.u16());
         flushable = reader.remaining() > 0 ? reader.u16() : 0;
         allowed = reader.remaining() > 0 ? DatabaseSet.LAYOUT.read(reader) : allowed;
+        channels = reader.remaining() > 0 ? ChannelSet.LAYOUT.read(reader) : channels;
         reader.expectEnd();
       }
-      return new Invocation(arguments, database, slots, seed, mode, route, flushable, allowed);
+      return new Invocation(
+          arguments, database, slots, seed, mode, route, flushable, allowed, channels);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("an invocation: " + e.getMessage());
     }

@@ -41,7 +41,11 @@ final class PubSubCommands {
           reading("shardchannels", -2, (context, all) -> channels(context, all, Kind.SHARD)),
           reading("numsub", -2, (context, all) -> subscribers(context, all, Kind.CHANNEL)),
           reading("shardnumsub", -2, (context, all) -> subscribers(context, all, Kind.SHARD)),
-          reading("numpat", 2, (context, all) -> new RedisReply.Number(found(context).patterns())));
+          reading(
+              "numpat",
+              2,
+              (context, all) ->
+                  new RedisReply.Number(found(context).patterns(context.channels()))));
 
   private static final long MESSAGE_OVERHEAD = 64;
 
@@ -81,6 +85,9 @@ final class PubSubCommands {
   private static RedisReply publish(CommandContext context, Kind kind, Bytes name, Bytes payload) {
     Topic channel = check(new Topic(kind, name), payload);
     KeyspaceNotifications.databaseOf(name).ifPresent(context::requireAllowed);
+    if (!context.channels().contains(name, context.account()::steps)) {
+      throw new RedisSyntaxException(RedisErrors.FORBIDDEN_CHANNEL);
+    }
     ApplyContext group = context.stored(0).context();
     if (!group.budget().takeMessage(MESSAGE_OVERHEAD + name.length() + payload.length())) {
       throw new AbortedException(RedisErrors.CROWDED);
@@ -111,7 +118,7 @@ final class PubSubCommands {
             pattern.map(GlobPattern::prefix).orElse(Bytes.EMPTY),
             name -> {
               limit.look();
-              if (KeyspaceNotifications.isVisible(name, context.allowed())
+              if (isVisible(context, name)
                   && (pattern.isEmpty()
                       || Topic.matches(pattern.get(), name, context.account()::steps))) {
                 names.computeIfAbsent(name, limit::reply);
@@ -127,10 +134,15 @@ final class PubSubCommands {
     List<RedisReply> replies = new ArrayList<>();
     for (Bytes name : arguments.rest()) {
       replies.add(limit.reply(name));
-      boolean visible = KeyspaceNotifications.isVisible(name, context.allowed());
+      boolean visible = isVisible(context, name);
       replies.add(new RedisReply.Number(visible ? found.subscribers(new Topic(kind, name)) : 0));
     }
     return new RedisReply.Array(replies);
+  }
+
+  private static boolean isVisible(CommandContext context, Bytes channel) {
+    return KeyspaceNotifications.isVisible(channel, context.allowed())
+        && context.channels().contains(channel, context.account()::steps);
   }
 
   private static WorkLimit limit(CommandContext context) {

@@ -115,11 +115,12 @@ public final class PubSub {
    * A new subscriber. The callbacks run on any thread, under a lock: they may only hand a task to
    * another thread.
    *
+   * @param user whose quota its patterns count against
    * @param wake runs when a message arrives and none was waiting
    * @param ended runs when the node has closed the subscriber, which would else miss a message
    */
-  public Subscriber subscriber(Runnable wake, Runnable ended) {
-    return new Subscriber(this, wake, ended);
+  public Subscriber subscriber(String user, Runnable wake, Runnable ended) {
+    return new Subscriber(this, user, wake, ended);
   }
 
   /** Whether an update has been in flight for longer than {@code time}. */
@@ -150,7 +151,7 @@ public final class PubSub {
     if (subscriber.isEnded() || node.groups().groups().isEmpty()) {
       return CompletableFuture.failedFuture(unavailable());
     }
-    index.requireCapacity(added);
+    index.requireCapacity(subscriber.user(), added);
     subscribers.add(subscriber);
     List<Membership> members = added.stream().map(topic -> join(subscriber, topic)).toList();
     CompletableFuture<Void> applied = members.get(members.size() - 1).applied();

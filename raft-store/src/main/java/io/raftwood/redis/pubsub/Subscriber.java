@@ -21,6 +21,7 @@ public final class Subscriber implements AutoCloseable {
   private static final int FRAMING_BYTES = 48;
 
   private final PubSub node;
+  private final String user;
   private final Runnable wake;
   private final Runnable closed;
 
@@ -38,8 +39,9 @@ public final class Subscriber implements AutoCloseable {
     }
   }
 
-  Subscriber(PubSub node, Runnable wake, Runnable closed) {
+  Subscriber(PubSub node, String user, Runnable wake, Runnable closed) {
     this.node = node;
+    this.user = user;
     this.wake = wake;
     this.closed = closed;
   }
@@ -98,6 +100,10 @@ public final class Subscriber implements AutoCloseable {
   @Override
   public void close() {
     node.remove(this);
+  }
+
+  String user() {
+    return user;
   }
 
   Map<Topic, Membership> memberships() {

@@ -2,6 +2,7 @@ package io.raftwood.redis.pubsub;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.function.LongConsumer;
@@ -40,6 +41,11 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
 
   public boolean isPattern() {
     return kind == Kind.PATTERN;
+  }
+
+  /** Whether a user of {@code channels} may subscribe to this. */
+  public boolean isIn(ChannelSet channels) {
+    return isPattern() ? channels.containsPattern(name) : channels.contains(name);
   }
 
   /** As in Redis, only the empty pattern matches the empty channel; {@code *} does not. */

@@ -18,11 +18,6 @@ import java.util.function.Predicate;
 
 /** A node's subscriptions by topic. Guarded by the lock of {@link PubSub}. */
 final class TopicIndex {
-  /** The total size of a node's distinct patterns: every message is matched against each. */
-  static final int PATTERNS_BYTES_MAX = 64 << 10;
-
-  static final int PATTERN_OVERHEAD = 32;
-
   // The step limit per pattern and channel. Ordinary patterns take a step or two per byte.
   private static final int STEPS_PER_BYTE = 16;
   private static final int FREE_STEPS = 1024;
@@ -34,7 +29,7 @@ final class TopicIndex {
   private final Map<Topic, Entry> entries = new HashMap<>();
   private final Map<Entry, GlobPattern> patterns = new LinkedHashMap<>();
   private final Map<Kind, Integer> topics = new EnumMap<>(Kind.class);
-  private long patternBytes;
+  private final PatternQuota quota = new PatternQuota();
   private int notified;
 
   private static final class Entry {
@@ -64,28 +59,14 @@ final class TopicIndex {
   }
 
   /** Throws unless there is capacity for a subscription to each of {@code added}. */
-  void requireCapacity(Collection<Topic> added) {
-    long bytes = memory.subscriptions();
-    long ofPatterns = patternBytes;
-    for (Topic topic : added) {
-      bytes += PubSubMemory.of(topic);
-      ofPatterns += entries.containsKey(topic) ? 0 : patternBytes(topic);
-    }
+  void requireCapacity(String user, Collection<Topic> added) {
+    long bytes = memory.subscriptions() + added.stream().mapToLong(PubSubMemory::of).sum();
     if (bytes > PubSubMemory.SUBSCRIPTIONS_BYTES_MAX) {
-      throw full("subscriptions", PubSubMemory.SUBSCRIPTIONS_BYTES_MAX);
+      throw RedisSyntaxException.of(
+          "too many subscriptions: those of one node may take %d bytes"
+              .formatted(PubSubMemory.SUBSCRIPTIONS_BYTES_MAX));
     }
-    if (ofPatterns > PATTERNS_BYTES_MAX) {
-      throw full("patterns", PATTERNS_BYTES_MAX);
-    }
-  }
-
-  private static RedisSyntaxException full(String what, long most) {
-    return RedisSyntaxException.of(
-        "too many %s: those of one node may take %d bytes".formatted(what, most));
-  }
-
-  private static int patternBytes(Topic topic) {
-    return topic.isPattern() ? topic.name().length() + PATTERN_OVERHEAD : 0;
+    quota.require(user, added);
   }
 
   void add(Membership member) {
@@ -97,12 +78,14 @@ final class TopicIndex {
       }
     }
     entry.members.add(member);
+    quota.count(member, 1);
     memory.addSubscriptions(PubSubMemory.of(entry.topic));
   }
 
   void remove(Membership member) {
     Entry entry = entries.get(member.topic());
     entry.members.remove(member);
+    quota.count(member, -1);
     memory.addSubscriptions(-PubSubMemory.of(entry.topic));
     if (entry.members.isEmpty()) {
       tally(entry, -1);
@@ -113,7 +96,6 @@ final class TopicIndex {
 
   private void tally(Entry entry, int sign) {
     topics.merge(entry.topic.kind(), sign, Integer::sum);
-    patternBytes += (long) sign * patternBytes(entry.topic);
     notified += entry.notified ? sign : 0;
   }
 

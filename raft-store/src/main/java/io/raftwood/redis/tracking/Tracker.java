@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /** One tracking connection in the {@link TrackingTable}, whose lock guards all of its state. */
 public final class Tracker {
   final long id;
-  final DatabaseSet databases;
+  volatile DatabaseSet databases;
 
   /** The keys that the client may have cached, oldest first. */
   final NavigableSet<Entry> entries = new TreeSet<>(Comparator.comparingLong(Entry::serial));

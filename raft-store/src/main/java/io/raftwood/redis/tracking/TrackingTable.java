@@ -66,6 +66,8 @@ public final class TrackingTable {
     GAP,
     /** The node cannot confirm that it has the recent events. */
     BEHIND,
+    /** The databases of the client's user have changed. */
+    RIGHTS,
     /** There are more invalidations than the client reads, or the node can match. */
     OVERFLOW,
     /** A database was flushed that had too many keys to name them. */
@@ -102,6 +104,12 @@ public final class TrackingTable {
     Tracker tracker = new Tracker(++serial, databases, wake);
     trackers.add(tracker);
     return tracker;
+  }
+
+  /** Changes a client's databases. It drops its cache, whose keys may no longer be followed. */
+  public synchronized void confine(Tracker tracker, DatabaseSet databases) {
+    tracker.databases = databases;
+    flush(tracker, FlushReason.RIGHTS);
   }
 
   /** Removes a client, which may then only be polled. */

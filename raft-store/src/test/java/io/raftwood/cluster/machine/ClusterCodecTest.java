@@ -22,11 +22,13 @@ import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.redis.ChannelSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +162,18 @@ class ClusterCodecTest {
     DatabaseSet databases = DatabaseSet.of(1, 15);
     String password = "e807" + "0f".repeat(16) + "f0".repeat(32);
     Users users =
-        new Users(5, List.of(new UserRecord("al", Set.of(Role.WRITE), databases, PASSWORD, 5)));
+        new Users(
+            5,
+            List.of(
+                new UserRecord(
+                    "al",
+                    Set.of(Role.WRITE),
+                    databases,
+                    ChannelSet.ALL,
+                    PASSWORD,
+                    Optional.empty(),
+                    0,
+                    5)));
     assertThat(Users.decode(users.encode())).isEqualTo(users);
     assertThat(users.encode().toHex()).isEqualTo("01050102616c" + "828002" + password + "05");
     Map.of(
@@ -170,9 +183,10 @@ class ClusterCodecTest {
                 "al",
                 Set.of(Role.WRITE),
                 PASSWORD,
-                Optional.of(databases)),
+                Optional.of(databases),
+                Optional.empty()),
             "011e02616c8002",
-            new ClusterCommand.ConfineUser("al", databases))
+            new ClusterCommand.ChangeUser("al", UserChange.of(databases)))
         .forEach(
             (hex, command) -> {
               check(
@@ -182,6 +196,44 @@ class ClusterCodecTest {
                   ClusterCommandCodec::encode);
               assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
               assertThat(ClusterCommandCodec.level(Bytes.fromHex(hex))).isEqualTo(7);
+            });
+  }
+
+  @Test
+  void channelsAndOldPasswordsHaveFormatsOfLevel8() {
+    ChannelSet channels = ChannelSet.parse("a*").orElseThrow();
+    Set<Role> roles = Set.of(Role.WRITE);
+    String password = "e807" + "0f".repeat(16) + "f0".repeat(32);
+    Users users =
+        new Users(
+            5,
+            List.of(
+                new UserRecord(
+                    "al",
+                    roles,
+                    DatabaseSet.ALL,
+                    channels,
+                    PASSWORD,
+                    Optional.of(PASSWORD),
+                    3,
+                    5)));
+    assertThat(Users.decode(users.encode())).isEqualTo(users);
+    assertThat(users.encode().toHex())
+        .isEqualTo("01050102616c" + "420102612a" + password + "01" + password + "0305");
+    Map.of(
+            "01770402616c02" + password + "0000",
+            new ClusterCommand.PutUser(ClusterCommand.UserRule.ROTATE, "al", roles, PASSWORD),
+            "017802616c" + "010200010102612a00",
+            new ClusterCommand.ChangeUser(
+                "al",
+                new UserChange(Optional.of(roles), Optional.empty(), Optional.of(channels), false)),
+            "017802616c" + "00000001",
+            new ClusterCommand.ChangeUser("al", UserChange.DROP_OLD_PASSWORD))
+        .forEach(
+            (hex, command) -> {
+              assertThat(ClusterCommandCodec.decode(Bytes.fromHex(hex))).isEqualTo(command);
+              assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
+              assertThat(ClusterCommandCodec.level(Bytes.fromHex(hex))).isEqualTo(8);
             });
   }
 

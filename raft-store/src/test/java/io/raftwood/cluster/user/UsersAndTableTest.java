@@ -117,6 +117,12 @@ class UsersAndTableTest {
   }
 
   @Test
+  void belowLevel8ANewUserIsStoredAsOlderBuildsStoreIt() {
+    put(UserRule.FIRST, "a", ALL);
+    assertThat(users().list()).containsExactly(new UserRecord("a", ALL, ONE, revision));
+  }
+
+  @Test
   void usersChangeNeitherMapNorEpoch() {
     ClusterMap before = map();
     put(UserRule.FIRST, "a", ALL);

@@ -9,6 +9,8 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.redis.ChannelSet;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisErrors;
@@ -48,9 +50,21 @@ class GenericCommandTest {
   void aConfinedUsersDatabasesComeLast() {
     Invocation confined =
         new GenericCommand(INVOCATION, List.of(), Set.of())
-            .confinedTo(DatabaseSet.of(3))
+            .confinedTo(DatabaseSet.of(3), ChannelSet.NONE)
             .invocation();
     Bytes payload = PAYLOAD.concat(Bytes.fromHex("00000000" + "0000" + "0008"));
+
+    assertThat(InvocationCodec.encode(confined)).isEqualTo(payload);
+    assertThat(InvocationCodec.decode(payload)).isEqualTo(confined);
+  }
+
+  @Test
+  void aScriptCarriesItsUsersChannels() {
+    Invocation confined =
+        new GenericCommand(INVOCATION, List.of(), Set.of(CommandFlag.SCRIPT))
+            .confinedTo(DatabaseSet.ALL, ChannelSet.parse("a*").orElseThrow())
+            .invocation();
+    Bytes payload = PAYLOAD.concat(Bytes.fromHex("00000000" + "0000" + "ffff" + "0102612a"));
 
     assertThat(InvocationCodec.encode(confined)).isEqualTo(payload);
     assertThat(InvocationCodec.decode(payload)).isEqualTo(confined);

@@ -62,7 +62,7 @@ class PubSubPropertyTest {
     private CompletableFuture<Void> change = CompletableFuture.completedFuture(null);
 
     Client(int number) {
-      subscriber = nodes.get(number % 2).subscriber(() -> {}, () -> {});
+      subscriber = nodes.get(number % 2).subscriber("shop", () -> {}, () -> {});
     }
 
     /** Lets the last change end, and begins another. */

@@ -41,7 +41,7 @@ class PubSubSplitTest {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final PubSub node =
       new PubSub(new PubSub.Node("n1", () -> 1, shards, shards, EventFeed.of(events), timer));
-  private final Subscriber client = node.subscriber(() -> {}, () -> {});
+  private final Subscriber client = node.subscriber("shop", () -> {}, () -> {});
 
   @AfterEach
   void stop() {

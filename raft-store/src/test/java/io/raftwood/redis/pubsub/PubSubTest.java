@@ -57,7 +57,7 @@ class PubSubTest {
   @Test
   void aSubscriptionThatOneGroupMissesIsTakenBack() {
     cluster.loses = group -> group == 1;
-    Subscriber client = node.subscriber(() -> {}, () -> {});
+    Subscriber client = node.subscriber("shop", () -> {}, () -> {});
     assertThatThrownBy(client.subscribe(NEWS, Duration.ofMillis(1))::join)
         .hasCauseInstanceOf(GroupUnavailableException.class);
     publish(0, "news", "a");
@@ -79,7 +79,7 @@ class PubSubTest {
   @Test
   void aNodeThatOneGroupDropsClosesItsSubscribersAndBeginsAnew() {
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    node.subscriber(() -> {}, () -> closed.complete(null)).subscribe(NEWS).join();
+    node.subscriber("shop", () -> {}, () -> closed.complete(null)).subscribe(NEWS).join();
     cluster.apply(1, new SubscriptionCommand.Drop(new Holder("n1", 1, 1)));
     closed.join();
     Subscriber next = subscribed(NEWS);
@@ -198,6 +198,31 @@ class PubSubTest {
     assertThat(publish(1, "t9999", "m")).isOne();
   }
 
+  @Test
+  void usersWithManyPatternsLeaveRoomForOthers() {
+    Subscriber first = withPatterns("a", 1024);
+    withPatterns("b", 1024);
+    assertThatThrownBy(() -> withPatterns("a", 1025)).hasMessageContaining("of one user");
+    assertThatThrownBy(() -> withPatterns("c", 65)).hasMessageContaining("of one node");
+    withPatterns("c", 64);
+    first.close();
+    // Updates are applied in order, so the first user's patterns are gone after this one.
+    subscribed(NEWS);
+    withPatterns("c", 900);
+  }
+
+  /** Each pattern counts 64 bytes. */
+  private Subscriber withPatterns(String user, int count) {
+    Subscriber client = node.subscriber(user, () -> {}, () -> {});
+    client
+        .subscribe(
+            IntStream.range(0, count)
+                .mapToObj(i -> topic(Kind.PATTERN, "%s%031d".formatted(user, i)))
+                .toList())
+        .join();
+    return client;
+  }
+
   private static List<Topic> many(Kind kind, int count) {
     return IntStream.range(0, count).mapToObj(i -> topic(kind, "t" + i)).toList();
   }
@@ -207,7 +232,7 @@ class PubSubTest {
   }
 
   private Subscriber subscribed(List<Topic> topics) {
-    Subscriber client = node.subscriber(() -> {}, () -> {});
+    Subscriber client = node.subscriber("shop", () -> {}, () -> {});
     client.subscribe(topics).join();
     return client;
   }

@@ -1,5 +1,6 @@
 package io.raftwood.server.client.access;
 
+import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.Users;
 import java.net.InetSocketAddress;
@@ -25,12 +26,12 @@ public record Authentication(boolean on, Supplier<Users> users, CredentialCheck 
   /**
    * The caller of a request that was just admitted, as the user of a connection.
    *
-   * @param name the authenticated user, if any
+   * @param login that of the request, if any
    * @param readOnly whether all roles but {@link Role#READ} are given up
    */
-  public ConnectionUser userOf(InetSocketAddress client, Optional<String> name, boolean readOnly) {
+  public ConnectionUser userOf(InetSocketAddress client, Optional<Login> login, boolean readOnly) {
     ConnectionUser user = userOf(client, Optional::empty);
-    name.flatMap(users.get()::find).ifPresent(user::become);
+    login.ifPresent(user::become);
     if (readOnly) {
       user.restrictToReading();
     }

@@ -1,10 +1,12 @@
 package io.raftwood.server.client.access;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.redis.ChannelSet;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,8 +15,8 @@ import javax.net.ssl.SSLSession;
 
 /**
  * The user of a connection: the last one to log in on it, else the user of the client certificate.
- * A user who is removed, or whose password, roles or databases change, has to log in again, unless
- * the certificate identifies the same user. For one thread at a time.
+ * It always has that user's present rights, until its credential {@linkplain #isRevoked is
+ * revoked}. For one thread at a time.
  */
 public final class ConnectionUser {
   private final boolean asked;
@@ -23,12 +25,13 @@ public final class ConnectionUser {
   private final Bytes client;
   private final Supplier<Optional<SSLSession>> session;
   private Optional<ClientCertificate> certificate;
-  private Optional<UserRecord> user = Optional.empty();
 
-  /** The last login's name. It outlasts {@code user}, so the identity never changes silently. */
-  private Optional<String> login = Optional.empty();
+  /** It outlasts its revocation, so that the connection never silently becomes another user's. */
+  private volatile Optional<Login> login = Optional.empty();
 
-  /** The version of the user list in which {@code user} was last found. */
+  private boolean revoked;
+
+  /** The version of the user list against which {@code login} was last checked. */
   private long usersVersion = -1;
 
   private boolean readOnly;
@@ -67,6 +70,21 @@ public final class ConnectionUser {
     return asked ? current().map(UserRecord::databases).orElse(DatabaseSet.NONE) : DatabaseSet.ALL;
   }
 
+  /** The channels in which the roles apply; none while the user is not known. */
+  public ChannelSet channels() {
+    return asked ? current().map(UserRecord::channels).orElse(ChannelSet.NONE) : ChannelSet.ALL;
+  }
+
+  /** The last login, which may have been revoked since; from any thread. */
+  public Optional<Login> login() {
+    return login;
+  }
+
+  /** Whether the connection had a user, but its password or certificate is no longer valid. */
+  public boolean isRevoked() {
+    return login.isPresent() && current().isEmpty();
+  }
+
   /** Whether {@code database} is one of the {@link #databases}. */
   public boolean mayUse(int database) {
     return databases().contains(database);
@@ -89,43 +107,60 @@ public final class ConnectionUser {
 
   /** Whether the client has identified itself, but this node's user list is not confirmed yet. */
   public boolean isUndecided() {
-    return !users.get().confirmed() && (user.isPresent() || certificate().isPresent());
+    return !users.get().confirmed() && (login.isPresent() || certificate().isPresent());
   }
 
   /**
    * The user with {@code name} and {@code password}; empty if they are wrong. {@link #become} makes
    * it this connection's user. Fails as {@link CredentialCheck#user(String, Bytes)}.
    */
-  public CompletableFuture<Optional<UserRecord>> find(String name, Bytes password) {
+  public CompletableFuture<Optional<Login>> find(String name, Bytes password) {
     return check.user(name, password, client);
   }
 
   /** From now on {@code known} uses the connection. */
-  public void become(UserRecord known) {
-    user = Optional.of(known);
-    login = Optional.of(known.name());
+  public void become(Login known) {
+    login = Optional.of(known);
+    revoked = false;
     usersVersion = -1;
   }
 
   /** Forgets name and password. */
   public void forget() {
-    user = Optional.empty();
     login = Optional.empty();
   }
 
   private Optional<UserRecord> current() {
     Users now = users.get();
-    if (user.isPresent() && now.version() != usersVersion) {
-      user = now.find(user.get().name()).filter(user.get()::equals);
+    if (login.isEmpty()) {
+      certifiedName().flatMap(now::find).map(Login::byCertificate).ifPresent(this::become);
+    } else if (!revoked) {
+      review(login.get(), now);
+    }
+    return revoked ? Optional.empty() : login.map(Login::user);
+  }
+
+  private void review(Login last, Users now) {
+    if (last.password().isEmpty() && certificate().isPresent() && certifiedName().isEmpty()) {
+      // The certificate has expired.
+      revoked = true;
+    } else if (now.version() != usersVersion) {
+      Optional<Login> valid = last.in(now).or(() -> byCertificate(last.user(), now));
+      revoked = valid.isEmpty();
+      login = revoked ? login : valid;
       usersVersion = now.version();
     }
-    if (user.isPresent()) {
-      return user;
-    }
-    return certificate()
-        .flatMap(shown -> shown.userAt(Instant.now()))
-        .filter(name -> login.orElse(name).equals(name))
-        .flatMap(now::find);
+  }
+
+  /** A certificate of the same user takes over from a revoked password. */
+  private Optional<Login> byCertificate(UserRecord user, Users now) {
+    return certifiedName()
+        .filter(user.name()::equals)
+        .flatMap(same -> Login.byCertificate(user).in(now));
+  }
+
+  private Optional<String> certifiedName() {
+    return certificate().flatMap(shown -> shown.userAt(Instant.now()));
   }
 
   /** Looked up lazily: the handshake is sure to be complete only once a request has arrived. */

@@ -1,6 +1,7 @@
 package io.raftwood.server.client.access;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +32,7 @@ public final class CredentialCheck {
   private static final int REMEMBERED_MAX = 1024;
 
   private static final String MAC = "HmacSHA256";
-  private static final CompletableFuture<Optional<UserRecord>> NOBODY =
+  private static final CompletableFuture<Optional<Login>> NOBODY =
       CompletableFuture.completedFuture(Optional.empty());
 
   private final Supplier<Users> users;
@@ -37,17 +40,17 @@ public final class CredentialCheck {
   private final Supplier<PasswordHash> decoy;
   private final Mac mac;
   private final WrongPasswords wrong;
+  private final OldPasswords old;
   private final PendingLogins tries = new PendingLogins();
   private final Map<Bytes, Verified> remembered = new ConcurrentHashMap<>();
-  private final Map<Bytes, CompletableFuture<Optional<UserRecord>>> inFlight =
-      new ConcurrentHashMap<>();
+  private final Map<Bytes, CompletableFuture<Optional<Login>>> inFlight = new ConcurrentHashMap<>();
 
   /**
    * A verified header.
    *
-   * @param usersVersion the version of the user list in which {@code user} was found
+   * @param usersVersion the version of the user list in which {@code login} was valid
    */
-  private record Verified(long usersVersion, UserRecord user) {}
+  private record Verified(long usersVersion, Login login) {}
 
   /**
    * Checks against {@code users}.
@@ -60,6 +63,7 @@ public final class CredentialCheck {
 
   CredentialCheck(Supplier<Users> users, PasswordWork work, int iterations, LongSupplier nanos) {
     this.wrong = new WrongPasswords(nanos);
+    this.old = new OldPasswords(users, nanos);
     this.users = users;
     this.work = work;
     SecureRandom random = new SecureRandom();
@@ -84,13 +88,17 @@ public final class CredentialCheck {
     }
   }
 
+  public OldPasswords oldPasswords() {
+    return old;
+  }
+
   /** The number of cached verified headers. */
   int remembered() {
     return remembered.size();
   }
 
   /** Like {@link #user(String, Bytes)}, for a name and password that came without a header. */
-  CompletableFuture<Optional<UserRecord>> user(String name, Bytes password, Bytes client) {
+  CompletableFuture<Optional<Login>> user(String name, Bytes password, Bytes client) {
     return UserRecord.isName(name) ? user(BasicCredentials.header(name, password), client) : NOBODY;
   }
 
@@ -100,12 +108,12 @@ public final class CredentialCheck {
    * or {@link RequestRefusedException} when too many were wrong, or when no user matches and the
    * user list is not {@linkplain Users#confirmed confirmed}.
    */
-  public CompletableFuture<Optional<UserRecord>> user(String header, Bytes client) {
+  public CompletableFuture<Optional<Login>> user(String header, Bytes client) {
     Users now = users.get();
     if (now.confirmed()) {
       return among(now, header, client);
     }
-    CompletableFuture<Optional<UserRecord>> found =
+    CompletableFuture<Optional<Login>> found =
         now.list().isEmpty() ? NOBODY : among(now, header, client);
     return found.thenCompose(
         user ->
@@ -115,16 +123,18 @@ public final class CredentialCheck {
                     new RequestRefusedException(Outcome.NOT_READY, "")));
   }
 
-  private CompletableFuture<Optional<UserRecord>> among(Users now, String header, Bytes client) {
+  private CompletableFuture<Optional<Login>> among(Users now, String header, Bytes client) {
     Bytes digest = digest(header);
     Verified known = remembered.get(digest);
     if (known != null && known.usersVersion() == now.version()) {
-      return CompletableFuture.completedFuture(Optional.of(known.user()));
+      old.note(known.login());
+      return CompletableFuture.completedFuture(Optional.of(known.login()));
     }
     if (known != null) {
-      Optional<UserRecord> same = now.find(known.user().name()).filter(known.user()::equals);
+      Optional<Login> same = known.login().in(now);
       if (same.isPresent()) {
         remembered.put(digest, new Verified(now.version(), same.get()));
+        old.note(same.get());
         return CompletableFuture.completedFuture(same);
       }
       remembered.remove(digest);
@@ -134,14 +144,14 @@ public final class CredentialCheck {
   }
 
   /** Runs the slow hash; concurrent checks of the same header share one. */
-  private CompletableFuture<Optional<UserRecord>> slowly(
+  private CompletableFuture<Optional<Login>> slowly(
       Bytes digest, BasicCredentials given, Users now, Bytes client) {
     Optional<UserRecord> named = now.find(given.name());
     if (wrong.isKnown(digest, named)) {
       return NOBODY;
     }
-    CompletableFuture<Optional<UserRecord>> begun = new CompletableFuture<>();
-    CompletableFuture<Optional<UserRecord>> other = inFlight.putIfAbsent(digest, begun);
+    CompletableFuture<Optional<Login>> begun = new CompletableFuture<>();
+    CompletableFuture<Optional<Login>> other = inFlight.putIfAbsent(digest, begun);
     if (other != null) {
       return other;
     }
@@ -160,16 +170,15 @@ public final class CredentialCheck {
       return begun;
     }
     tries.begin(client);
-    PasswordHash expected = named.map(UserRecord::password).orElseGet(decoy);
-    work.submit(() -> expected.matches(given.password()))
+    work.submit(() -> verify(given.password(), named, now))
         .whenComplete(
-            (right, failure) -> {
+            (user, failure) -> {
               tries.end(client);
-              Optional<UserRecord> user = named.filter(found -> failure == null && right);
-              user.ifPresent(found -> remember(digest, new Verified(now.version(), found)));
               if (failure != null) {
                 wrong.undone(guesser);
-              } else if (right) {
+              } else if (user.isPresent()) {
+                remember(digest, new Verified(now.version(), user.get()));
+                old.note(user.get());
                 wrong.right(guesser);
               } else {
                 wrong.wrong(digest, named);
@@ -182,6 +191,19 @@ public final class CredentialCheck {
               }
             });
     return begun;
+  }
+
+  /** While any user has two passwords, a wrong one costs two hashes under every name. */
+  private Optional<Login> verify(Bytes password, Optional<UserRecord> named, Users now) {
+    List<PasswordHash> hashes = new ArrayList<>();
+    hashes.add(named.map(UserRecord::password).orElseGet(decoy));
+    if (!now.oldPasswords().isEmpty()) {
+      hashes.add(named.flatMap(UserRecord::oldPassword).orElseGet(decoy));
+    }
+    return hashes.stream()
+        .filter(hash -> hash.matches(password))
+        .findFirst()
+        .flatMap(hash -> named.map(user -> new Login(user, Optional.of(hash))));
   }
 
   private void remember(Bytes digest, Verified verified) {

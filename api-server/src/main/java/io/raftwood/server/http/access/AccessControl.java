@@ -1,5 +1,6 @@
 package io.raftwood.server.http.access;
 
+import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
@@ -40,6 +41,10 @@ public final class AccessControl {
 
   /** The user list at the time a request was admitted. */
   private static final AttachmentKey<Users> ADMITTED_AMONG = AttachmentKey.create(Users.class);
+
+  /** The check of a request's password. */
+  private static final AttachmentKey<CompletableFuture<Optional<Login>>> LOGIN =
+      AttachmentKey.create(CompletableFuture.class);
 
   private static final AttachmentKey<Optional<ClientCertificate>> CERTIFICATE =
       AttachmentKey.create(Optional.class);
@@ -82,10 +87,13 @@ public final class AccessControl {
       return verdict;
     }
     note(exchange, now);
-    CompletableFuture<Optional<UserRecord>> user =
+    CompletableFuture<Optional<Login>> user =
         check.user(header, ClientNetwork.of(exchange.getSourceAddress()));
+    if (exchange.getAttachment(LOGIN) == null) {
+      exchange.putAttachment(LOGIN, user);
+    }
     return user.isDone() && !user.isCompletedExceptionally()
-        ? verdict(needed, user.join(), now)
+        ? verdict(needed, user.join().map(Login::user), now)
         : user.thenApply(found -> verdictNow(needed, found))
             .exceptionally(failure -> ErrorMapper.reply(failure, id));
   }
@@ -105,16 +113,17 @@ public final class AccessControl {
     if (then == null) {
       return Optional.empty();
     }
-    String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
+    boolean byPassword = exchange.getAttachment(LOGIN) != null;
     Users now = users.get();
-    if (header != null && now.version() == then.version()) {
+    Optional<Login> login = login(exchange);
+    if (byPassword && now.version() == then.version()) {
+      login.ifPresent(check.oldPasswords()::note);
       return Optional.empty();
     }
     Reply verdict =
-        header == null
-            ? withoutPassword(needed, exchange, now).join()
-            : verdictNow(
-                needed, BasicCredentials.parse(header).flatMap(given -> then.find(given.name())));
+        byPassword || login.isPresent()
+            ? verdictNow(needed, login)
+            : withoutPassword(needed, exchange, now).join();
     return verdict.outcome() == Outcome.OK
         ? missingDatabase(exchange, now).map(name -> Reply.of(Outcome.FORBIDDEN, name))
         : Optional.of(verdict);
@@ -151,11 +160,25 @@ public final class AccessControl {
     return Optional.empty();
   }
 
-  /** The verdict on a client that authenticated as {@code earlier}; a changed user is rejected. */
-  private Reply verdictNow(Access needed, Optional<UserRecord> earlier) {
+  /** The verdict, by the user's present rights, on a client that goes on using {@code earlier}. */
+  private Reply verdictNow(Access needed, Optional<Login> earlier) {
     Users now = users.get();
-    return verdict(needed, earlier.flatMap(user -> now.find(user.name()).filter(user::equals)), now)
-        .join();
+    Optional<Login> valid = earlier.flatMap(login -> login.in(now));
+    valid.ifPresent(check.oldPasswords()::note);
+    return verdict(needed, valid.map(Login::user), now).join();
+  }
+
+  /** The login with which a request was admitted; empty if the request is anonymous. */
+  public Optional<Login> login(HttpServerExchange exchange) {
+    CompletableFuture<Optional<Login>> checked = exchange.getAttachment(LOGIN);
+    if (checked != null) {
+      return checked.isDone() && !checked.isCompletedExceptionally()
+          ? checked.join()
+          : Optional.empty();
+    }
+    return Optional.ofNullable(exchange.getAttachment(ADMITTED_AMONG))
+        .flatMap(then -> user(exchange).flatMap(then::find))
+        .map(Login::byCertificate);
   }
 
   private static CompletableFuture<Reply> withoutPassword(

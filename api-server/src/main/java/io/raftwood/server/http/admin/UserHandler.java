@@ -10,29 +10,37 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.UserRefusal;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.access.OldPasswords;
+import io.raftwood.server.client.access.PasswordUse;
 import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * {@code admin/users}: user management. A password comes as a request's body and is hashed on
@@ -41,61 +49,89 @@ import java.util.Set;
 public final class UserHandler {
   private static final String JSON_TYPE = "application/json";
   private static final String DATABASES = "databases";
+  private static final String CHANNELS = "channels";
 
   private final ClusterAdmin admin;
   private final PasswordWork work;
   private final AccessSettings settings;
+  private final OldPasswords old;
   private final SecureRandom random = new SecureRandom();
 
   /** Asks {@code admin}; passwords are hashed by {@code work}. */
-  public UserHandler(ClusterAdmin admin, PasswordWork work, AccessSettings settings) {
+  public UserHandler(
+      ClusterAdmin admin, PasswordWork work, AccessSettings settings, OldPasswords old) {
     this.admin = admin;
     this.work = work;
     this.settings = settings;
+    this.old = old;
   }
 
   public List<Route> routes() {
     Access first = settings.firstUserConfigured() ? Access.ADMIN : Access.FIRST_USER;
     return List.of(
-        Route.only("GET", "admin/users", OutcomeGroup.ADMIN, call -> call.respond(list()))
-            .with(first),
+        Route.only("GET", "admin/users", OutcomeGroup.ADMIN, this::list).with(first),
         new Route(
                 "/admin/users/put", "admin/users/put", OutcomeGroup.ADMIN, true, "POST", this::put)
             .with(first),
         Route.only("POST", "admin/users/confine", OutcomeGroup.ADMIN, this::confine),
+        Route.only(
+            "POST", "admin/users/drop-old-password", OutcomeGroup.ADMIN, this::dropOldPassword),
         Route.only("POST", "admin/users/remove", OutcomeGroup.ADMIN, this::remove));
   }
 
-  private Reply list() {
+  private void list(ApiExchange call) {
     Users known = admin.users();
     if (settings.authentication() && known.list().isEmpty() && !known.confirmed()) {
-      return Reply.of(Outcome.NOT_READY);
+      call.respond(Reply.of(Outcome.NOT_READY));
+    } else {
+      call.respondWhen(old.useOf(known.oldPasswords()), uses -> listing(known, uses.iterator()));
     }
-    List<Map<String, Object>> users = known.list().stream().map(UserHandler::shown).toList();
+  }
+
+  private static Reply listing(Users known, Iterator<PasswordUse> uses) {
+    List<Map<String, Object>> users = new ArrayList<>();
+    for (UserRecord user : known.list()) {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("name", user.name());
+      putRights(user, fields);
+      user.oldPassword().ifPresent(hash -> fields.put("oldPassword", shown(uses.next())));
+      users.add(fields);
+    }
     byte[] text = JSON.toJSONBytes(users, JSONWriter.Feature.PrettyFormat);
     return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }
 
-  private static Map<String, Object> shown(UserRecord user) {
+  private static Map<String, Object> shown(PasswordUse use) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", user.name());
-    putRights(user, fields);
+    fields.put("connections", use.connections());
+    use.idleSeconds().ifPresent(seconds -> fields.put("idleSeconds", seconds));
+    fields.put("unreachable", use.unreachable());
     return fields;
   }
 
-  /** Adds the roles, and the databases unless the user has all. */
+  /** Adds the roles, and the databases and channels unless the user has all. */
   static void putRights(UserRecord user, Map<String, Object> fields) {
     fields.put("roles", user.roles().stream().map(Role::token).toList());
     if (!user.databases().isAll()) {
       fields.put(DATABASES, user.databases().numbers());
+    }
+    if (!user.channels().isAll()) {
+      fields.put(CHANNELS, user.channels().texts());
     }
   }
 
   private void put(ApiExchange call) {
     String name = name(call);
     UserRule rule = rule(call);
-    Set<Role> roles = roles(call, rule);
+    if (rule == UserRule.ROTATE) {
+      requireLevel(Feature.USER_CHANGES, "two passwords");
+    } else {
+      Guard.KEEP_OLD.refuseMisspelled(call.query().names());
+    }
+    boolean keepsRoles = rule == UserRule.PASSWORD || rule == UserRule.ROTATE;
+    Set<Role> roles = keepsRoles ? EnumSet.allOf(Role.class) : roles(call);
     Optional<DatabaseSet> databases = databases(call);
+    Optional<ChannelSet> channels = channels(call);
     Bytes password = call.body();
     if (password.isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
@@ -104,45 +140,86 @@ public final class UserHandler {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }
     call.respondWhen(
-        work.submit(() -> PasswordHash.of(password, settings.iterations(), salt()))
+        work.submit(() -> hash(name, rule, password))
             .thenCompose(
                 hash ->
                     admin.propose(
-                        new ClusterCommand.PutUser(rule, name, roles, hash, databases),
+                        new ClusterCommand.PutUser(rule, name, roles, hash, databases, channels),
                         call.deadline())),
         UserHandler::reply);
   }
 
-  private void confine(ApiExchange call) {
-    String name = name(call);
-    DatabaseSet databases =
-        databases(call)
-            .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, DATABASES));
-    call.respondWhen(
-        admin.propose(new ClusterCommand.ConfineUser(name, databases), call.deadline()),
-        UserHandler::reply);
+  /**
+   * Logins last as long as their hash. So an unchanged password keeps it, except under the rule
+   * that is meant to revoke them.
+   */
+  private PasswordHash hash(String name, UserRule rule, Bytes password) {
+    return admin
+        .users()
+        .find(name)
+        .filter(user -> rule == UserRule.ANY || rule == UserRule.ROTATE)
+        .map(UserRecord::password)
+        .filter(present -> present.matches(password))
+        .orElseGet(() -> PasswordHash.of(password, settings.iterations(), salt()));
   }
 
-  /** A parameter that is misspelled or empty must not give a user all databases. */
+  private void confine(ApiExchange call) {
+    String name = name(call);
+    Optional<Set<Role>> roles = Optional.empty();
+    if (call.query().mentions("roles")) {
+      roles = Optional.of(roles(call));
+      requireLevel(Feature.USER_CHANGES, "new roles without a password");
+    }
+    UserChange change = new UserChange(roles, databases(call), channels(call), false);
+    if (roles.isEmpty() && change.databases().isEmpty() && change.channels().isEmpty()) {
+      throw new RequestRefusedException(Outcome.MISSING_PARAMETER, DATABASES);
+    }
+    propose(call, new ClusterCommand.ChangeUser(name, change));
+  }
+
+  private void dropOldPassword(ApiExchange call) {
+    requireLevel(Feature.USER_CHANGES, "two passwords");
+    propose(call, new ClusterCommand.ChangeUser(name(call), UserChange.DROP_OLD_PASSWORD));
+  }
+
+  private void propose(ApiExchange call, ClusterCommand command) {
+    call.respondWhen(admin.propose(command, call.deadline()), UserHandler::reply);
+  }
+
   private Optional<DatabaseSet> databases(ApiExchange call) {
-    if (!call.query().mentions(DATABASES)) {
-      Guard.DATABASES.refuseMisspelled(call.query().names());
+    return limit(call, DATABASES, Guard.DATABASES, Feature.CONFINED_USERS, DatabaseSet::parse);
+  }
+
+  private Optional<ChannelSet> channels(ApiExchange call) {
+    return limit(call, CHANNELS, Guard.CHANNELS, Feature.USER_CHANGES, ChannelSet::parse);
+  }
+
+  /** A parameter that is misspelled or empty must not give a user all databases or channels. */
+  private <T> Optional<T> limit(
+      ApiExchange call,
+      String name,
+      Guard guard,
+      Feature feature,
+      Function<String, Optional<T>> parser) {
+    if (!call.query().mentions(name)) {
+      guard.refuseMisspelled(call.query().names());
       return Optional.empty();
     }
-    Optional<DatabaseSet> databases =
-        call.query()
-            .first(DATABASES)
-            .map(text -> text.replaceAll("%2[cC]", ","))
-            .flatMap(DatabaseSet::parse);
-    if (databases.isEmpty() || call.query().repeats(DATABASES)) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, DATABASES);
+    Optional<T> limit =
+        call.query().first(name).flatMap(PercentCode::decode).map(Bytes::toUtf8).flatMap(parser);
+    if (limit.isEmpty() || call.query().repeats(name)) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
     }
-    if (!Feature.CONFINED_USERS.isEnabledAt(admin.levels().level())) {
+    requireLevel(feature, "a user's " + name);
+    return limit;
+  }
+
+  private void requireLevel(Feature feature, String what) {
+    if (!feature.isEnabledAt(admin.levels().level())) {
       throw new LevelTooLowException(
-          "a user's databases need feature level %d; 'raftwood admin level' says what is missing"
-              .formatted(Feature.CONFINED_USERS.level()));
+          "%s need feature level %d; 'raftwood admin level' says what is missing"
+              .formatted(what, feature.level()));
     }
-    return databases;
   }
 
   private Bytes salt() {
@@ -152,9 +229,7 @@ public final class UserHandler {
   }
 
   private void remove(ApiExchange call) {
-    call.respondWhen(
-        admin.propose(new ClusterCommand.RemoveUser(name(call)), call.deadline()),
-        UserHandler::reply);
+    propose(call, new ClusterCommand.RemoveUser(name(call)));
   }
 
   private static String name(ApiExchange call) {
@@ -182,10 +257,7 @@ public final class UserHandler {
     throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
   }
 
-  private static Set<Role> roles(ApiExchange call, UserRule rule) {
-    if (rule == UserRule.PASSWORD) {
-      return EnumSet.allOf(Role.class);
-    }
+  private static Set<Role> roles(ApiExchange call) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     for (String token : required(call, "roles").split(",", -1)) {
       roles.add(
@@ -222,6 +294,8 @@ public final class UserHandler {
         return Outcome.FIRST_NOT_ADMIN;
       case CONFINED_ADMIN:
         return Outcome.CONFINED_ADMIN;
+      case HAS_OLD_PASSWORD:
+        return Outcome.HAS_OLD_PASSWORD;
       case LAST_ADMIN:
         return Outcome.LAST_ADMIN;
       default:

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -85,6 +86,11 @@ public interface ApiExchange {
   /** The request's connection. A call within a batch has none. */
   default ConnectedChannel connection() {
     throw new IllegalStateException("a call within another one has no connection");
+  }
+
+  /** How the {@link #user} has authenticated. */
+  default Optional<Login> login() {
+    return Optional.empty();
   }
 
   /** The refusal, if the caller has lost the right to this request since it was admitted. */

@@ -22,6 +22,10 @@ public enum Guard {
       Set.of("idempotencykey", "xidempotencykey", "idempotentkey", "idempotencytoken")),
   /** The databases that a user is confined to. */
   DATABASES("databases", Set.of("databases", "database", "db", "dbs")),
+  /** The channels that a user is confined to. */
+  CHANNELS("channels", Set.of("channels", "channel")),
+  /** The rule that keeps a user's old password valid. */
+  KEEP_OLD("rule=rotate", Set.of("keepold")),
   /** The flag that makes a batch atomic. */
   ATOMIC("atomic", Set.of("atomic", "atomically"));
 

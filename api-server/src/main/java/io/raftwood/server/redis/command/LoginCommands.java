@@ -1,7 +1,7 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
@@ -50,12 +50,12 @@ public final class LoginCommands {
    *
    * @param login name and password
    */
-  private record HelloArguments(int version, Optional<Login> login, Optional<String> name) {}
+  private record HelloArguments(int version, Optional<Credentials> login, Optional<String> name) {}
 
-  private record Login(String user, Bytes password) {
+  private record Credentials(String user, Bytes password) {
     /** A name that is truncated or altered here matches no user either way. */
-    static Login of(Bytes user, Bytes password) {
-      return new Login(UnknownCommand.shown(user), password);
+    static Credentials of(Bytes user, Bytes password) {
+      return new Credentials(UnknownCommand.shown(user), password);
     }
   }
 
@@ -85,7 +85,7 @@ public final class LoginCommands {
       throw new RedisSyntaxException(NO_PASSWORD);
     }
     Bytes user = named ? arguments.get(1) : Bytes.utf8(Session.DEFAULT_USER);
-    Login login = Login.of(user, arguments.get(arguments.size() - 1));
+    Credentials login = Credentials.of(user, arguments.get(arguments.size() - 1));
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 
@@ -99,14 +99,14 @@ public final class LoginCommands {
 
   private static HelloArguments greeting(Session session, List<Bytes> arguments) {
     int version = arguments.size() > 1 ? version(arguments.get(1)) : session.protocol();
-    Optional<Login> login = Optional.empty();
+    Optional<Credentials> login = Optional.empty();
     Optional<String> name = Optional.empty();
     int next = 2;
     while (next < arguments.size()) {
       String option = Arguments.lower(arguments.get(next));
       int left = arguments.size() - next - 1;
       if (option.equals("auth") && left >= 2) {
-        login = Optional.of(Login.of(arguments.get(next + 1), arguments.get(next + 2)));
+        login = Optional.of(Credentials.of(arguments.get(next + 1), arguments.get(next + 2)));
         next += 3;
       } else if (option.equals("setname") && left >= 1) {
         name = Optional.of(ClientCommands.checkedName(arguments.get(next + 1)));
@@ -163,13 +163,13 @@ public final class LoginCommands {
 
   /** The user store completes on a thread of its own if a password has to be hashed. */
   private static CompletableFuture<Reply> logIn(
-      Session session, Login login, Function<ConnectionUser, Reply> then) {
+      Session session, Credentials login, Function<ConnectionUser, Reply> then) {
     ConnectionUser user = session.user();
     if (!user.isAsked()) {
       boolean known = login.user().equals(Session.DEFAULT_USER);
       return CompletableFuture.completedFuture(known ? then.apply(user) : out -> out.reply(WRONG));
     }
-    CompletableFuture<Optional<UserRecord>> found = user.find(login.user(), login.password());
+    CompletableFuture<Optional<Login>> found = user.find(login.user(), login.password());
     Executor executor = found.isDone() ? Runnable::run : session.executor();
     return found.handleAsync(
         (known, failure) -> {

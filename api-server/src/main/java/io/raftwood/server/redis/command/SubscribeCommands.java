@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
 import io.raftwood.redis.pubsub.Topic;
@@ -140,6 +141,9 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     Optional<Topic> ordinary =
         topics.stream().filter(topic -> !SentinelAnnouncements.isOfSentinel(topic)).findFirst();
     ordinary.ifPresent(topic -> requireAccess(session, topic));
+    if (!Subscriptions.areAllowed(topics, session.user().channels())) {
+      throw new RedisSyntaxException(Refusals.forbiddenChannel(session.user()));
+    }
     List<Topic> shared =
         topics.stream().filter(topic -> isShared(topic) && hasAccess(session)).toList();
     Subscriptions own = session.subscriptions();

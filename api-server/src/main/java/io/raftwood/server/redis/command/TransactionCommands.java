@@ -197,7 +197,7 @@ public final class TransactionCommands {
             && calls.stream().anyMatch(call -> call.data().isPresent() && call.reads());
     long unrefusable = own + (mixed ? Transaction.LARGE_RESULTS_BYTES_MAX : 0);
     OutputBufferAccount.requireCapacity(unrefusable, caller.shared().replies());
-    long bytes = calls.stream().mapToLong(call -> call.request().bytes()).sum();
+    long bytes = calls.stream().mapToLong(ParsedRequest::bytes).sum();
     // As for /txn: its steps and the transaction are encoded, and at apply both are decoded again.
     // Only the decoded form has the overhead of an object for each argument.
     long encoded = bytes > ByteBudget.SHORT_BYTES ? argumentBytes(calls) : 0;

@@ -120,9 +120,13 @@ public final class BlockingRequests {
     }
   }
 
-  /** Ends the waiting call if its user has lost a role. */
+  /** Ends the waiting call if its user has lost a right or the credential. */
   public void checkRights() {
-    refusal().ifPresent(error -> session.blockedCall().ifPresent(call -> call.unblock(error)));
+    if (session.user().isRevoked()) {
+      stop();
+    } else {
+      refusal().ifPresent(error -> session.blockedCall().ifPresent(call -> call.unblock(error)));
+    }
   }
 
   private Optional<RedisReply.Error> refusal() {
@@ -170,7 +174,7 @@ public final class BlockingRequests {
 
     @Override
     public boolean isGone() {
-      return closed || gone.getAsBoolean();
+      return closed || gone.getAsBoolean() || session.user().isRevoked();
     }
 
     @Override

@@ -6,6 +6,9 @@ import io.raftwood.server.redis.session.Session;
 public interface ClientConnection {
   Session session();
 
+  /** Applies a change of its user, even if the client sends nothing; from any thread. */
+  void reviewUser();
+
   /** Lets the current or next blocking call close the connection; from any thread. */
   void stopBlocking();
 

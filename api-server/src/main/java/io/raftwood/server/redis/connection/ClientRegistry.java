@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.cluster.user.Login;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.SharedContext;
@@ -9,6 +10,7 @@ import io.raftwood.server.redis.session.Session;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,7 @@ public final class ClientRegistry {
   /** Begins at random: behind a proxy, an ID from another node must not name a connection here. */
   private final AtomicLong lastId = new AtomicLong(ThreadLocalRandom.current().nextInt(1 << 30));
 
+  private final AtomicLong reviewedUsers = new AtomicLong(-1);
   private volatile boolean stopping;
 
   public ClientRegistry(SharedContext shared) {
@@ -75,6 +78,21 @@ public final class ClientRegistry {
 
   public Collection<Session> sessions() {
     return connections.values().stream().map(ClientConnection::session).toList();
+  }
+
+  /** The logins of the connections that have one. */
+  public List<Login> logins() {
+    return sessions().stream().flatMap(session -> session.user().login().stream()).toList();
+  }
+
+  /** Tells the connections if the users have changed since the last call. */
+  public void reviewUsers() {
+    long version = shared.access().users().get().version();
+    if (reviewedUsers.getAndSet(version) != version) {
+      connections.values().stream()
+          .filter(connection -> connection.session().user().login().isPresent())
+          .forEach(ClientConnection::reviewUser);
+    }
   }
 
   /** Ends and unlists the connection at once; its own thread closes it. */

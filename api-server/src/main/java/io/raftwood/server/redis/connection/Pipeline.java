@@ -145,10 +145,10 @@ final class Pipeline {
         Math.min(
             1 + joinable(), first.writes() ? BundleCodec.COMMANDS_MAX : BundleCodec.QUERIES_MAX);
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
-    long together = first.request().bytes();
+    long together = first.bytes();
     while (calls.size() < most) {
       ParsedRequest next = waiting.element().in(session);
-      together += next.request().bytes();
+      together += next.bytes();
       if (together > TOGETHER_BYTES_MAX || !next.joins(first) || !isAdmitted(next)) {
         break;
       }
@@ -183,10 +183,10 @@ final class Pipeline {
   /** {@code first} and the following calls that {@code join} it in a batch; they stay queued. */
   List<ParsedRequest> peekWhile(ParsedRequest first, Predicate<ParsedRequest> join) {
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
-    long together = first.request().bytes();
+    long together = first.bytes();
     for (ParsedRequest queued : waiting) {
       ParsedRequest next = queued.in(session);
-      together += next.request().bytes();
+      together += next.bytes();
       if (together > TOGETHER_BYTES_MAX || calls.size() > joinable() || !join.test(next)) {
         break;
       }

@@ -105,6 +105,11 @@ public final class RedisConnection implements ClientConnection {
   }
 
   @Override
+  public void reviewUser() {
+    session.executor().execute(this::proceed);
+  }
+
+  @Override
   public void stopBlocking() {
     session.executor().execute(calls.blocking()::stop);
   }

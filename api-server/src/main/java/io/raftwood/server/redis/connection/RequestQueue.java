@@ -3,7 +3,6 @@ package io.raftwood.server.redis.connection;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.server.redis.command.LoginCommands;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -129,6 +128,7 @@ public final class RequestQueue {
   }
 
   private void runReady() {
+    endIfRevoked();
     session.subscriptions().write(out, context.shared().replies());
     invalidate();
     while (hasCall() && untaken.leavesCapacity(context.share().replyBytes())) {
@@ -137,9 +137,17 @@ public final class RequestQueue {
       } else {
         execute(waiting.take());
       }
+      endIfRevoked();
       invalidate();
     }
     subscriptions.releaseWaiters();
+  }
+
+  /** Libraries log in only when they connect, so an open connection without a user is stranded. */
+  private void endIfRevoked() {
+    if (session.user().isRevoked()) {
+      session.end();
+    }
   }
 
   /** Invalidations take turns with replies, so that a long pipeline does not hold them back. */
@@ -193,7 +201,9 @@ public final class RequestQueue {
               ? call.with(context.commands().get(call.name()))
               : call);
     } catch (RedisSyntaxException e) {
-      sender.send(call, e.reply());
+      if (!session.user().isRevoked()) {
+        sender.send(call, e.reply());
+      }
     } catch (RuntimeException e) {
       // A bug; but without a reply the client would mistake the next reply for this one.
       sender.fail(call, e);
@@ -219,9 +229,7 @@ public final class RequestQueue {
   }
 
   private void begin(ParsedRequest call) {
-    if (session.transaction().isOpen() && !session.user().isAdmitted()) {
-      runLoggedOut(call);
-    } else if (session.transaction().isOpen() && !call.isAtOnce()) {
+    if (session.transaction().isOpen() && !call.isAtOnce()) {
       enqueue(call);
     } else if (call.refusal().isPresent()) {
       if (call.request().droppedName().toUtf8().equalsIgnoreCase("watch")) {
@@ -240,23 +248,6 @@ public final class RequestQueue {
       session.memory().reserveCopy(call.request().bytes());
       data.run(call);
     }
-  }
-
-  /**
-   * A client that was logged out after {@code MULTI} may log in at once. Its transaction fails, but
-   * stays open up to {@code EXEC} or {@code DISCARD}: none of its requests may be executed alone.
-   */
-  private void runLoggedOut(ParsedRequest call) {
-    session.transaction().refuse();
-    if (LoginCommands.NAMES.contains(call.name()) && call.own().isPresent()
-        || call.isAtOnce() && call.own().orElseThrow().open()) {
-      runOwn(call);
-      return;
-    }
-    if (call.name().equals("exec") || call.name().equals("discard")) {
-      session.transaction().end();
-    }
-    sender.send(call, Refusals.stranger(session.user()));
   }
 
   /** Queues {@code call} for {@code EXEC}; the transaction takes over its memory. */

@@ -7,7 +7,6 @@ import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.redis.tracking.TrackedStore;
 import io.raftwood.redis.tracking.Tracker;
 import io.raftwood.redis.tracking.TrackingTable;
-import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.HashSet;
@@ -91,9 +90,13 @@ public final class ClientTracking {
       }
     }
 
-    /** A login or a change of users can take away the rights that tracking began with. */
-    boolean isAllowed(ConnectionUser user) {
-      return user.may(Role.READ) && user.databases().equals(tracker.databases());
+    /** A login or a change of users can change the databases that tracking began with. */
+    boolean hasDatabasesOf(Session other) {
+      return other.user().databases().equals(tracker.databases());
+    }
+
+    boolean mayTell(Session other) {
+      return other.user().may(Role.READ) && (other.hasUserOf(session) || hasDatabasesOf(other));
     }
   }
 
@@ -213,10 +216,12 @@ public final class ClientTracking {
     if (source == null) {
       return;
     }
+    // Read first: a change of the databases empties the queue.
+    boolean current = source.hasDatabasesOf(session);
     TrackingTable.Invalidations next = source.node.table().poll(source.tracker);
-    if (!source.isAllowed(session.user()) || session.isEnded()) {
+    if (!source.mayTell(session) || session.isEnded()) {
       source.lose(this);
-    } else if (next.all()) {
+    } else if (next.all() || !current) {
       push(out, ReplyWriter::nil);
     } else {
       for (Bytes key : next.keys()) {
@@ -230,14 +235,16 @@ public final class ClientTracking {
     }
   }
 
-  /** Reports a broken redirection, and ends a tracking connection that has lost its rights. */
+  /** Reports a broken redirection, and applies the present rights of a tracking connection. */
   public void supervise(ReplyWriter out) {
     if (own.isEmpty() || session.isEnded()) {
       return;
     }
     Registration registration = own.get();
-    if (!registration.isAllowed(session.user())) {
+    if (!session.user().may(Role.READ)) {
       session.end();
+    } else if (!registration.hasDatabasesOf(session)) {
+      registration.node.table().confine(registration.tracker, session.user().databases());
     } else if (registration.broken && !registration.brokenReported && speaksResp3()) {
       registration.brokenReported = true;
       out.push(2);

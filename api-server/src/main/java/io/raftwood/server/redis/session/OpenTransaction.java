@@ -98,7 +98,8 @@ public final class OpenTransaction {
       return error;
     }
     if (error.isEmpty()) {
-      error = take(call.request().arguments(), call.request().bytes(), call.request().granted());
+      long logged = RedisLimits.callBytes(call.request().arguments()) + call.channelBytes();
+      error = take(logged, call.request().bytes(), call.request().granted());
     }
     if (error.isPresent()) {
       refuse();
@@ -144,11 +145,11 @@ public final class OpenTransaction {
    *
    * @param has the memory that it already holds, which passes to the transaction
    */
-  private Optional<RedisReply.Error> take(List<Bytes> arguments, long more, long has) {
+  private Optional<RedisReply.Error> take(long logged, long more, long has) {
     if (calls.size() + watched.size() >= RedisTransaction.PARTS_MAX) {
       return tooMuch(RedisTransaction.PARTS_MAX, "calls and watched keys");
     }
-    long longer = length + RedisLimits.callBytes(arguments);
+    long longer = length + logged;
     if (longer > RedisLimits.CALL_BYTES_MAX) {
       return tooMuch(RedisLimits.CALL_BYTES_MAX, "bytes");
     }
@@ -183,7 +184,8 @@ public final class OpenTransaction {
     if (watched.containsKey(key)) {
       return Optional.empty();
     }
-    Optional<RedisReply.Error> error = take(List.of(key.key()), key.key().length(), 0);
+    Optional<RedisReply.Error> error =
+        take(RedisLimits.callBytes(List.of(key.key())), key.key().length(), 0);
     if (error.isEmpty()) {
       watched.put(key, revision);
     }

@@ -94,15 +94,25 @@ public record ParsedRequest(
         : of(request, Map.of(), begunNanos, selected);
   }
 
-  /** Replicas read no user, so a command whose arguments they parse carries its databases. */
+  /** Replicas read no user, so a command whose arguments they parse carries its rights. */
   private ParsedRequest confinedTo(ConnectionUser user) {
-    if (data.isEmpty()
-        || !(data.get() instanceof GenericCommand generic)
-        || generic.invocation().allowed().equals(user.databases())) {
+    if (!user.isAsked() || data.isEmpty() || !(data.get() instanceof GenericCommand generic)) {
       return this;
     }
-    Optional<RedisCommand> confined = Optional.of(generic.confinedTo(user.databases()));
+    Optional<RedisCommand> confined =
+        Optional.of(generic.confinedTo(user.databases(), user.channels()));
     return new ParsedRequest(name, request, begunNanos, database, confined, own, refusal);
+  }
+
+  /** The size of the request, with the channels that it carries to the replicas. */
+  public long bytes() {
+    return request.bytes() + channelBytes();
+  }
+
+  int channelBytes() {
+    return data.isPresent() && data.get() instanceof GenericCommand generic
+        ? generic.invocation().channels().bytes()
+        : 0;
   }
 
   /** A copy of this request that executes {@code command}. */

@@ -74,10 +74,24 @@ public final class Refusals {
       // A certificate's user has appeared just now. Below level 7 no node may get this command.
       return Optional.of(NOT_READY);
     }
+    if (call.has(CommandFlag.PUBLISHES)
+        && !user.channels().contains(call.request().arguments().get(1))) {
+      return Optional.of(forbiddenChannel(user));
+    }
+    return ofDatabases(user, call, selected);
+  }
+
+  /** The error for a channel or pattern that {@code user} lacks. */
+  public static RedisReply.Error forbiddenChannel(ConnectionUser user) {
+    return user.isUndecided() ? NOT_READY : RedisErrors.FORBIDDEN_CHANNEL;
+  }
+
+  private static Optional<RedisReply.Error> ofDatabases(
+      ConnectionUser user, ParsedRequest call, int selected) {
     if (user.databases().isAll()) {
       return Optional.empty();
     }
-    if (command instanceof RedisListing listing && listing.flushesAll()) {
+    if (call.data().orElseThrow() instanceof RedisListing listing && listing.flushesAll()) {
       return Optional.of(user.isUndecided() ? NOT_READY : RedisErrors.FORBIDDEN_FLUSHALL);
     }
     if (call.has(CommandFlag.NO_DATABASE)) {

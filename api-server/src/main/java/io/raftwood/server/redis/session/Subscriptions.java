@@ -3,6 +3,7 @@ package io.raftwood.server.redis.session;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.pubsub.PubSub;
@@ -11,6 +12,7 @@ import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,9 @@ public final class Subscriptions {
 
   /** Whether a subscription waits for its confirmation, which its messages must not overtake. */
   private boolean confirming;
+
+  /** The channels of the user when {@link #topics} were last checked. */
+  private ChannelSet checked = ChannelSet.ALL;
 
   /** How many messages have to leave before {@link #flushed} completes. */
   private int toFlush;
@@ -120,7 +125,9 @@ public final class Subscriptions {
   public CompletableFuture<Void> join(
       PubSub node, Function<Subscriber, CompletableFuture<Void>> how) {
     if (subscriber.isEmpty()) {
-      subscriber = Optional.of(node.subscriber(() -> later(resume), () -> later(this::end)));
+      subscriber =
+          Optional.of(
+              node.subscriber(session.userName(), () -> later(resume), () -> later(this::end)));
     }
     CompletableFuture<Void> applied = how.apply(subscriber.get());
     confirming = true;
@@ -203,7 +210,7 @@ public final class Subscriptions {
         .isPresent();
   }
 
-  /** Passes messages to {@code out}; ends the connection if its user has lost the role. */
+  /** Passes messages to {@code out}; ends the connection if its user has lost a subscription. */
   public void write(ReplyWriter out, ByteBudget replies) {
     if (monitors()) {
       writeLines(out);
@@ -211,21 +218,38 @@ public final class Subscriptions {
     if (subscriber.isEmpty()) {
       return;
     }
-    if (!session.user().may(Role.READ) && (confirming || !topics.isEmpty())) {
-      end();
-    }
+    ChannelSet channels = session.user().channels();
+    endIfForbidden(channels);
     DatabaseSet databases = session.user().databases();
     while (out.held() < OUTPUT_BYTES_MAX && hasDelivery(replies)) {
       subscriber
           .flatMap(Subscriber::poll)
           .filter(next -> has(next.topic()))
           .filter(next -> KeyspaceNotifications.isVisible(next.channel(), databases))
+          .filter(next -> channels.contains(next.channel()))
           .ifPresent(next -> push(next, out));
       if (toFlush > 0 && --toFlush == 0) {
         completeFlush();
       }
     }
     flushBlocked = toFlush > 0;
+  }
+
+  private void endIfForbidden(ChannelSet channels) {
+    if (!session.user().may(Role.READ) && (confirming || !topics.isEmpty())) {
+      end();
+    } else if (!confirming && !channels.equals(checked)) {
+      checked = channels;
+      if (!areAllowed(topics, channels)) {
+        end();
+      }
+    }
+  }
+
+  /** Sentinel's topics are open to all. One is {@code *}, so each message is checked too. */
+  public static boolean areAllowed(Collection<Topic> topics, ChannelSet channels) {
+    return topics.stream()
+        .allMatch(topic -> topic.isIn(channels) || SentinelAnnouncements.isOfSentinel(topic));
   }
 
   public static void push(Delivery message, ReplyWriter out) {

@@ -63,7 +63,7 @@ const REASONS = {
   'disk-full': 'The disks are full.',
   'too-many-watchers': 'This node has too many watchers. Try another node.',
   'not-ready': 'The node is not ready yet.',
-  'confined-admin': 'An admin must have all databases.',
+  'confined-admin': 'An admin must have all databases and channels.',
   unauthorized: 'Wrong user name or password.',
   'unknown-path': 'This node does not support the request. It may run an older build.',
 };

@@ -71,19 +71,21 @@ async function list(root, refusal) {
     confirm(`Remove the user ${name}?`) &&
     make({ method: 'POST', path: '/admin/users/remove', query: { name } });
   try {
-    /** @type {{name: string, roles: string[], databases?: number[]}[]} */
+    /** @type {{name: string, roles: string[], databases?: number[], channels?: string[], oldPassword?: object}[]} */
     const users = await json({ path: '/admin/users' });
     const level = changes ? await json({ path: '/admin/level' }).then((report) => report.level, () => 0) : 0;
-    const rows = users.map(({ name, roles, databases }) => [
+    const rows = users.map(({ name, roles, databases, channels, oldPassword }) => [
       name,
       roles.join(', '),
       databases?.join(', ') ?? 'all',
+      channels ? channels.join(', ') || 'none' : 'all',
+      oldPassword ? 'new and old' : 'one',
       ...(changes ? [button(`Remove ${name}`, () => remove(name), 'danger')] : []),
     ]);
     fill(
       root,
       refusal !== undefined && failure(refusal),
-      table(['Name', 'Roles', 'Databases', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
+      table(['Name', 'Roles', 'Databases', 'Channels', 'Passwords', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
       !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.'),
       changes && addition(make, level >= DATABASES_LEVEL),
       howToChange('admin', 'add or remove users'),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
@@ -37,10 +38,10 @@ public class CredentialCheckTest {
 
   @Test
   void rightCredentialsAreCheckedSlowlyOnceAndThenRemembered() {
-    assertThat(check.user(basic("al:secret"), HERE).join()).contains(AL);
+    assertThat(check.user(basic("al:secret"), HERE).join()).contains(login(AL));
     assertThat(check.remembered()).isEqualTo(1);
-    CompletableFuture<Optional<UserRecord>> again = check.user(basic("al:secret"), HERE);
-    assertThat(again).isCompletedWithValue(Optional.of(AL));
+    CompletableFuture<Optional<Login>> again = check.user(basic("al:secret"), HERE);
+    assertThat(again).isCompletedWithValue(Optional.of(login(AL)));
   }
 
   @Test
@@ -57,7 +58,8 @@ public class CredentialCheckTest {
         List.of("", "Basic", "Basic ", "Basic !!", "Bearer abc", "Basic " + "A".repeat(2000))) {
       assertThat(check.user(header, HERE)).as(header).isCompletedWithValue(Optional.empty());
     }
-    assertThat(check.user(basic("al:secret").replace("Basic", "bAsIc "), HERE).join()).contains(AL);
+    assertThat(check.user(basic("al:secret").replace("Basic", "bAsIc "), HERE).join())
+        .contains(login(AL));
   }
 
   @Test
@@ -78,7 +80,7 @@ public class CredentialCheckTest {
   void otherUsersMayChangeMeanwhile() {
     check.user(basic("al:secret"), HERE).join();
     users = new Users(9, List.of(AL, user("bob", "x", 9)));
-    assertThat(check.user(basic("al:secret"), HERE)).isCompletedWithValue(Optional.of(AL));
+    assertThat(check.user(basic("al:secret"), HERE)).isCompletedWithValue(Optional.of(login(AL)));
     users = new Users(10, List.of());
     assertThat(check.user(basic("al:secret"), HERE).join()).isEmpty();
     assertThat(check.remembered()).isZero();
@@ -91,18 +93,18 @@ public class CredentialCheckTest {
     }
     UserRecord changed = user("al", "next", 4);
     users = new Users(4, List.of(changed));
-    assertThat(check.user(basic("al:next"), HERE).join()).contains(changed);
+    assertThat(check.user(basic("al:next"), HERE).join()).contains(login(changed));
   }
 
   @Test
   void whatWaitsIsBoundedAndEqualHeadersWaitTogether() {
     CountDownLatch hold = new CountDownLatch(1);
     CompletableFuture<Boolean> blocker = blockedBy(hold);
-    List<CompletableFuture<Optional<UserRecord>>> same = new ArrayList<>();
+    List<CompletableFuture<Optional<Login>>> same = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       same.add(check.user(basic("al:secret"), HERE));
     }
-    List<CompletableFuture<Optional<UserRecord>>> guesses = new ArrayList<>();
+    List<CompletableFuture<Optional<Login>>> guesses = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
       guesses.add(check.user(basic("al:" + i), Bytes.utf8("client " + i)));
     }
@@ -113,7 +115,7 @@ public class CredentialCheckTest {
         .hasCauseInstanceOf(OverloadedException.class);
     hold.countDown();
     assertThat(blocker.join()).isTrue();
-    same.forEach(one -> assertThat(one.join()).contains(AL));
+    same.forEach(one -> assertThat(one.join()).contains(login(AL)));
     assertThat(guesses.get(0).join()).isEmpty();
   }
 
@@ -136,9 +138,9 @@ public class CredentialCheckTest {
     for (int i = 0; i < 100; i++) {
       check.user(basic("nobody" + i + ":x"), Bytes.utf8("guesser"));
     }
-    CompletableFuture<Optional<UserRecord>> other = check.user(basic("al:secret"), HERE);
+    CompletableFuture<Optional<Login>> other = check.user(basic("al:secret"), HERE);
     hold.countDown();
-    assertThat(other.join()).contains(AL);
+    assertThat(other.join()).contains(login(AL));
     assertThat(blocker.join()).isTrue();
   }
 
@@ -149,7 +151,7 @@ public class CredentialCheckTest {
     }
     CountDownLatch hold = new CountDownLatch(1);
     CompletableFuture<Boolean> blocker = blockedBy(hold);
-    List<CompletableFuture<Optional<UserRecord>>> others = new ArrayList<>();
+    List<CompletableFuture<Optional<Login>>> others = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {
       others.add(check.user(basic("nobody" + i + ":x"), HERE));
     }
@@ -170,6 +172,10 @@ public class CredentialCheckTest {
     assertThat(BasicCredentials.parse(basic("al:secret")).orElseThrow().toString())
         .isEqualTo("BasicCredentials[...]");
     assertThat(AL.toString()).doesNotContain(AL.password().hash().toHex());
+  }
+
+  private static Login login(UserRecord user) {
+    return new Login(user, Optional.of(user.password()));
   }
 
   static UserRecord user(String name, String password, long version, Role... roles) {

@@ -14,6 +14,7 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.Invocation;
@@ -246,6 +247,11 @@ public final class CommandContext {
   /** The databases of the client's user. */
   public DatabaseSet allowed() {
     return invocation.allowed();
+  }
+
+  /** The channels of the client's user. */
+  public ChannelSet channels() {
+    return invocation.channels();
   }
 
   /** Refuses the command unless the client's user has the database {@code other}. */

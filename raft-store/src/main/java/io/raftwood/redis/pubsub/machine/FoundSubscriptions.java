@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.pubsub.StepLimit;
 import io.raftwood.redis.pubsub.SubscriptionCommand.Count;
@@ -100,11 +101,12 @@ public final class FoundSubscriptions {
     return Topic.matches(new GlobPattern(pattern), channel, steps);
   }
 
-  /** How many different patterns there are. */
-  public long patterns() {
+  /** How many different patterns there are that a user of {@code channels} may see. */
+  public long patterns(ChannelSet channels) {
     return holders.stream()
         .flatMap(row -> patterns(row).stream())
         .map(Count::topic)
+        .filter(topic -> topic.isIn(channels))
         .distinct()
         .count();
   }

@@ -1,0 +1,66 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSON;
+import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.Feature;
+import io.raftwood.redis.ChannelSet;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that confine a user to databases and channels. */
+final class UserScope {
+  private static final String DEFAULT = " Default: all; an existing user keeps the present ones.";
+
+  @Option(
+      names = "--databases",
+      paramLabel = "N[,N...]|all",
+      description =
+          "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0."
+              + DEFAULT)
+  private Optional<String> databases = Optional.empty();
+
+  @Option(
+      names = "--channels",
+      paramLabel = "PATTERN[,...]|all|none",
+      description = "The pub/sub channels that the user may access, as glob patterns." + DEFAULT)
+  private Optional<String> channels = Optional.empty();
+
+  /** The given options, each after a semicolon. */
+  String shown() {
+    return databases.map(text -> "; databases " + text).orElse("")
+        + channels.map(text -> "; channels " + text).orElse("");
+  }
+
+  /** The given options as query parameters, each after an ampersand. */
+  String parameters(ApiClient calls) {
+    if (databases.isPresent() && DatabaseSet.parse(databases.get()).isEmpty()) {
+      throw CommandFailedException.usage(
+          "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
+    }
+    if (channels.isPresent() && ChannelSet.parse(channels.get()).isEmpty()) {
+      throw CommandFailedException.usage("--channels takes " + ChannelSet.RULE);
+    }
+    databases.ifPresent(given -> requireLevel(calls, Feature.CONFINED_USERS, "--databases"));
+    channels.ifPresent(given -> requireLevel(calls, Feature.USER_CHANGES, "--channels"));
+    return databases.map(text -> "&databases=" + text).orElse("")
+        + channels
+            .map(text -> "&channels=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
+            .orElse("");
+  }
+
+  /** An older node would ignore a parameter that it does not know, and grant too much. */
+  static void requireLevel(ApiClient calls, Feature feature, String what) {
+    int level = JSON.parseObject(calls.get("/admin/level")).getIntValue("level");
+    if (!feature.isEnabledAt(level)) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "%s needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
+              .formatted(what, feature.level(), level));
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/** The pub/sub channels that a user may use: those that match one of {@code patterns}. */
+public record ChannelSet(List<GlobPattern> patterns) {
+  /** Small, because each script call of the user carries the patterns into the log. */
+  private static final int BYTES_MAX = 512;
+
+  private static final int PATTERNS_MAX = 32;
+
+  /** What {@link #parse} accepts. */
+  public static final String RULE =
+      "'all', 'none', or up to %d patterns without spaces, separated by commas, of %d bytes in total"
+          .formatted(PATTERNS_MAX, BYTES_MAX);
+
+  public static final ChannelSet ALL = new ChannelSet(List.of(GlobPattern.ALL));
+  public static final ChannelSet NONE = new ChannelSet(List.of());
+
+  private static final Layout<GlobPattern> PATTERN =
+      f -> new GlobPattern(f.sized(GlobPattern::text, 1, BYTES_MAX));
+
+  public static final Layout<ChannelSet> LAYOUT =
+      f -> new ChannelSet(f.list(ChannelSet::patterns, PATTERN, PATTERNS_MAX));
+
+  public ChannelSet {
+    patterns =
+        patterns.contains(GlobPattern.ALL) ? List.of(GlobPattern.ALL) : List.copyOf(patterns);
+  }
+
+  /** Empty unless {@code text} follows the {@link #RULE}. */
+  public static Optional<ChannelSet> parse(String text) {
+    if (text.equals("all") || text.equals("none")) {
+      return Optional.of(text.equals("all") ? ALL : NONE);
+    }
+    String[] parts = text.split(",", -1);
+    if (Bytes.utf8(text).length() > BYTES_MAX
+        || parts.length > PATTERNS_MAX
+        || !Stream.of(parts).allMatch(part -> part.matches("[^\\p{Z}\\p{Cc}\\x{fffd}]+"))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ChannelSet(
+            Stream.of(parts).distinct().map(Bytes::utf8).map(GlobPattern::new).toList()));
+  }
+
+  public boolean isAll() {
+    return equals(ALL);
+  }
+
+  /** Takes at most as many steps for each byte of {@code channel} as the patterns have bytes. */
+  public boolean contains(Bytes channel) {
+    return contains(channel, steps -> {});
+  }
+
+  /** Tells {@code meter} the steps of matching. A user of all channels takes none. */
+  public boolean contains(Bytes channel, LongConsumer meter) {
+    return isAll() || patterns.stream().anyMatch(pattern -> pattern.matches(channel, meter));
+  }
+
+  /** As in Redis, a subscriber's pattern must literally be one of the user's. */
+  public boolean containsPattern(Bytes pattern) {
+    return isAll() || patterns.stream().map(GlobPattern::text).anyMatch(pattern::equals);
+  }
+
+  /** What this set adds to the length of a command that carries it. */
+  public int bytes() {
+    return isAll() ? 0 : LAYOUT.encode(this).length();
+  }
+
+  public List<String> texts() {
+    return patterns.stream().map(pattern -> pattern.text().toUtf8()).toList();
+  }
+}
