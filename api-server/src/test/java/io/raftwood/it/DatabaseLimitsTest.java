@@ -80,9 +80,9 @@ class DatabaseLimitsTest {
                 .ask(cluster.leader("data-1").orElseThrow(), "GET", "/metrics", "", "")
                 .text())
         .contains(
-            "raftwood_redis_database_limit_bytes{database=\"1\",policy=\"allkeys-lru\"} 1048576",
-            "raftwood_redis_database_bytes{database=\"1\",group=\"data-1\"}",
-            "raftwood_redis_evicted_keys_total{database=\"1\"}");
+            "raftwood_database_limit_bytes{database=\"1\",policy=\"allkeys-lru\"} 1048576",
+            "raftwood_database_bytes{database=\"1\",group=\"data-1\"}",
+            "raftwood_database_evicted_keys_total{database=\"1\"}");
     new CommandsHere(cluster).run("admin check").ok();
   }
 

@@ -36,14 +36,14 @@ public final class LimitMetrics {
 
   public void register(PrometheusRegistry registry) {
     GaugeWithCallback.builder()
-        .name("raftwood_redis_database_bytes")
+        .name("raftwood_database_bytes")
         .help(
             "Estimated bytes of a database's names and values, in the groups that this node leads.")
         .labelNames("group", "database")
         .callback(this::reportSizes)
         .register(registry);
     GaugeWithCallback.builder()
-        .name("raftwood_redis_database_limit_bytes")
+        .name("raftwood_database_limit_bytes")
         .help("The size limit of a database; 0 if it has none.")
         .labelNames("database", "policy")
         .callback(
@@ -59,7 +59,7 @@ public final class LimitMetrics {
                         }))
         .register(registry);
     CounterWithCallback.builder()
-        .name("raftwood_redis_evicted_keys_total")
+        .name("raftwood_database_evicted_keys_total")
         .help("Keys that this node has evicted as a leader.")
         .labelNames("database")
         .callback(

@@ -7,10 +7,12 @@ import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.cluster.machine.LimitMachine;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.kv.DatabaseLimit;
-import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.eviction.EvictionHost;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.Units;
@@ -80,14 +82,19 @@ public record LimitRequests(
   }
 
   private CompletableFuture<Boolean> isRedisAlone(RequestOptions options) {
+    Query flush =
+        new Query(
+            FlushCommand.FAMILY,
+            FlushCommand.LAYOUT.encode(new FlushCommand(DatabaseSet.of(0), true)));
     CompletableFuture<Boolean> alone = CompletableFuture.completedFuture(true);
     for (EvictionHost.Group group : node.groups()) {
       alone =
           alone.thenCompose(
               before ->
                   router
-                      .read(group.slots().from(), EvictionMachine.MARK_QUERY, options)
-                      .thenApply(mark -> before && mark.value().isEmpty()));
+                      .read(group.slots().from(), flush, options)
+                      .thenApply(reply -> FlushCommand.Result.LAYOUT.decode(reply.value()))
+                      .thenApply(result -> before && result.status() == FlushCommand.Status.DONE));
     }
     return alone;
   }

@@ -2,6 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
+import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.Command;
 import java.util.List;
@@ -40,7 +41,7 @@ public record Eviction(int database, boolean evenIfShared, List<Victim> victims)
 
   /** Whether the key is a checkpoint of {@code import --follow}, which is never evicted. */
   public static boolean spares(int database, Bytes name) {
-    return database == 0 && name.startsWith(Bytes.utf8("raftwood-follow:"));
+    return database == 0 && name.startsWith(FollowCheckpoints.PREFIX);
   }
 
   public Command toCommand() {

@@ -11,7 +11,6 @@ import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
@@ -21,9 +20,6 @@ import io.raftwood.raft.machine.QueryContext;
 public final class EvictionMachine implements Machine {
   public static final int FAMILY = 14;
 
-  /** Asks whether the group has the {@link SharedMark}; the reply is empty if it has none. */
-  public static final Query MARK_QUERY = new Query(FAMILY, Bytes.of(1));
-
   @Override
   public int family() {
     return FAMILY;
@@ -31,11 +27,6 @@ public final class EvictionMachine implements Machine {
 
   @Override
   public int commandLevel(Bytes command) {
-    return Feature.DATABASE_LIMITS.level();
-  }
-
-  @Override
-  public int queryLevel(Bytes query) {
     return Feature.DATABASE_LIMITS.level();
   }
 
@@ -102,9 +93,6 @@ public final class EvictionMachine implements Machine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    if (!query.equals(MARK_QUERY.payload())) {
-      throw new MalformedBytesException("eviction has no such query");
-    }
-    return SharedMark.isRedisAlone(context.view()) ? Bytes.EMPTY : Bytes.of(1);
+    throw new MalformedBytesException("eviction has no queries");
   }
 }
