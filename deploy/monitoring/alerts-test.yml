@@ -388,6 +388,20 @@ tests:
               summary: Compactions on a wait for disk space
               runbook: docs/operations/runbook.md#raftwoodcompactionwaits
 
+  - name: history was dropped for lack of space
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_alarms{instance="a", kind="history"}', values: "1x10"}
+    alert_rule_test:
+      - {alertname: RaftwoodHistoryShortened, eval_time: 2m, exp_alerts: []}
+      - alertname: RaftwoodHistoryShortened
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a keeps less history than history.retention asks for
+              runbook: docs/operations/runbook.md#raftwoodhistoryshortened
+
   - name: a leader gave up retaining its log
     interval: 1m
     input_series:

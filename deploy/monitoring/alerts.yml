@@ -229,6 +229,14 @@ groups:
           summary: "Compactions on {{ $labels.instance }} wait for disk space"
           runbook: docs/operations/runbook.md#raftwoodcompactionwaits
 
+      - alert: RaftwoodHistoryShortened
+        expr: max by (instance) (raftwood_alarms{kind="history"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps less history than history.retention asks for"
+          runbook: docs/operations/runbook.md#raftwoodhistoryshortened
+
       - alert: RaftwoodCopyAtRisk
         expr: max(raftwood_alarms{kind="copy"}) > 0
         for: 5m

@@ -24,6 +24,7 @@ scaleGuard: true
 clusterDomain: cluster.local
 
 # Any setting of docs/operations/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
+# For "backup save --at": {history: {retention: 24h, max-bytes: 10GiB}}, and a volume with space for it.
 settings: {}
 # More variables of the nodes, such as {name: RAFTWOOD_HEAP, value: 1g}.
 env: []

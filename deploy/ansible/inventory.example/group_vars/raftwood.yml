@@ -17,5 +17,7 @@ raftwood_memory_max: ""
 raftwood_settings:
   storage:
     block-cache: 256MiB
+  # For "backup save --at"; see docs/operations/history.md.
+  # history: {retention: 24h, max-bytes: 10GiB}
   # Ports for Redis clients. With raftwood_insecure: {port: 6379, sentinel-port: 26379}
   # redis: {tls-port: 6380, sentinel-tls-port: 26380}

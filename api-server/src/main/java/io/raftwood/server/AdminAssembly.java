@@ -33,6 +33,7 @@ import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.member.FirstUser;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.ReplicaAudits;
+import io.raftwood.server.pitr.NodeArchives;
 import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.ReplicaMetrics;
@@ -51,7 +52,8 @@ record AdminAssembly(
     RequestRouter router,
     GuardClient guard,
     NodeEviction eviction) {
-  NodeAdmin admin(ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms) {
+  NodeAdmin admin(
+      ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms, NodeArchives archives) {
     String self = config.node().name();
     NodeMembership membership = node.membership;
     NodeAdmin.Operations operations = operations(controls);
@@ -65,7 +67,13 @@ record AdminAssembly(
             readiness,
             node.lag,
             alarms,
-            new NodeAlarms(node.cluster, node.replicas, self, node.disk, node.cache::expected),
+            new NodeAlarms(
+                node.cluster,
+                node.replicas,
+                self,
+                node.disk,
+                node.cache::expected,
+                archives::alarm),
             membership.meta(),
             node.levels.control());
     NodeAdmin admin =

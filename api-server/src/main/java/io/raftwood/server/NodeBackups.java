@@ -83,7 +83,7 @@ record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
             new GroupUnavailableException("no replica of " + group + " runs here"));
   }
 
-  private static StorageSnapshot whole(StorageSnapshot stored) {
+  static StorageSnapshot whole(StorageSnapshot stored) {
     try {
       Position at = Position.read(stored);
       return UndeliveredElements.putBack(stored, at.revision(), at.clockMillis());

@@ -29,6 +29,8 @@ import io.raftwood.server.export.ViewService;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.pitr.NodeArchives;
+import io.raftwood.server.pitr.Replays;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
@@ -78,6 +80,7 @@ public final class ServerNode implements AutoCloseable {
   private final LeadershipHandover handover;
   private final NodeFeeds feeds;
   private final BackupViews backups;
+  private final NodeArchives archives;
   private final HttpEndpoint http;
   private final NodeFailover failover;
   private final NodeRedis redis;
@@ -106,7 +109,10 @@ public final class ServerNode implements AutoCloseable {
     assembly.registerMetrics(feeds);
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
-    NodeAdmin admin = assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms);
+    Replays replays = new Replays(node.replicas, node.tablets, backups, NodeBackups::whole);
+    archives = new NodeArchives(config, node.replicas, replays, node.disk::space);
+    NodeAdmin admin =
+        assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms, archives);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));
     Stores stores = stores(router, alarms);
     node.runtime.serve(
@@ -140,7 +146,8 @@ public final class ServerNode implements AutoCloseable {
         new Backups(
             backups,
             new WriteHolds(new NodeBackups(node.replicas, node.cluster)),
-            new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES)),
+            new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES),
+            archives),
         router::bundle,
         router,
         feeds.records(),
@@ -151,6 +158,7 @@ public final class ServerNode implements AutoCloseable {
   /** Opens the ports and joins the cluster. The future completes when that has ended. */
   CompletableFuture<JoinOutcome> start() {
     node.disk.start();
+    archives.start(node.registry);
     node.tablets.keepCompactionsWithin(node.disk::compactionBytes);
     try {
       node.runtime.start();
@@ -202,6 +210,7 @@ public final class ServerNode implements AutoCloseable {
     node.stopTasks();
     feeds.close();
     node.longQueries.shutdown();
+    archives.close();
     backups.close();
     node.close();
   }

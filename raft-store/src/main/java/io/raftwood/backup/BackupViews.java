@@ -127,20 +127,31 @@ public final class BackupViews implements AutoCloseable {
     SlotRange mapped = source.slotsOf(group);
     return source
         .hold(group, deadline, executor)
-        .thenApplyAsync(
-            moment -> {
-              keep(id, new Open(backup, group, moment));
-              SlotRange slots = OwnershipRow.read(moment).slots().intersect(mapped);
-              return new BackupView(
-                  id,
-                  group,
-                  Position.read(moment),
-                  slots,
-                  source.rule(),
-                  RestoreMachine.mark(moment),
-                  archives.stream().allMatch(archive -> archive.isRedisAlone(moment)));
-            },
-            executor);
+        .thenApplyAsync(moment -> show(id, new Open(backup, group, moment), mapped), executor);
+  }
+
+  /** Takes over {@code moment}, a past state of {@code group}, as a view of {@code backup}. */
+  public BackupView adopt(String backup, String group, StorageSnapshot moment) {
+    return show(ids.get(), new Open(backup, group, moment), source.slotsOf(group));
+  }
+
+  /** Whether {@code backup} was admitted and has not ended. */
+  public synchronized boolean isActive(String backup) {
+    return lastUseNanos.containsKey(backup);
+  }
+
+  private BackupView show(String id, Open view, SlotRange mapped) {
+    keep(id, view);
+    StorageSnapshot moment = view.moment;
+    SlotRange slots = OwnershipRow.read(moment).slots().intersect(mapped);
+    return new BackupView(
+        id,
+        view.group,
+        Position.read(moment),
+        slots,
+        source.rule(),
+        RestoreMachine.mark(moment),
+        archives.stream().allMatch(archive -> archive.isRedisAlone(moment)));
   }
 
   private synchronized void keep(String id, Open view) {

@@ -6,5 +6,6 @@ package io.raftwood.backup;
  * @param views of this node's replicas
  * @param holds of their writes
  * @param restores into all groups
+ * @param past views from history
  */
-public record Backups(BackupViews views, WriteHolds holds, RestoreStore restores) {}
+public record Backups(BackupViews views, WriteHolds holds, RestoreStore restores, PastViews past) {}

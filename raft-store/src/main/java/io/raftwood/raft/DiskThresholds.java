@@ -74,6 +74,13 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
     }
   }
 
+  /** Bytes that can be added to {@code disk} before it is {@link DiskSpace#SHORT}; 0 or more. */
+  public long ampleBytes(Disk disk) {
+    long free = disk.freeBytes() - freeThreshold(DiskSpace.SHORT, disk.totalBytes());
+    long ofQuota = (long) (QUOTA_SHORT * quotaBytes) - disk.usedBytes();
+    return Math.max(0, quotaBytes == 0 ? free : Math.min(free, ofQuota));
+  }
+
   /** Bytes that can be added to {@code disk} before it is {@link DiskSpace#FULL}; 0 or more. */
   public long spareBytes(Disk disk) {
     long free = disk.freeBytes() - freeThreshold(DiskSpace.FULL, disk.totalBytes());

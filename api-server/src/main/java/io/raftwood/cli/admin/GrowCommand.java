@@ -1,7 +1,9 @@
 package io.raftwood.cli.admin;
 
+import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.PrintWriter;
@@ -54,6 +56,9 @@ final class GrowCommand implements Callable<Integer> {
   public Integer call() {
     checkOptions();
     ApiClient calls = options.client();
+    if (!cancel) {
+      warnOfHistory(calls);
+    }
     String query = "?force=" + force + (groups == null ? "" : "&groups=" + groups);
     String path =
         cancel ? "/admin/grow/cancel" : (dryRun ? "/admin/plan/grow" : "/admin/grow") + query;
@@ -69,6 +74,22 @@ final class GrowCommand implements Callable<Integer> {
       new GrowthWait(spec, options, calls).follow(report.epoch(), wait);
     }
     return ExitCode.OK;
+  }
+
+  private void warnOfHistory(ApiClient calls) {
+    boolean kept =
+        calls
+            .sendToEach(options.endpoints(), ApiRequest.of("GET", "/admin/backup/history"))
+            .stream()
+            .anyMatch(
+                response -> JSON.parseObject(response.text()).getLongValue("retentionMillis") > 0);
+    if (kept) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println(
+          "warning: a split, or moving all replicas of a group, ends the history: 'backup save"
+              + " --at' then cannot go back before it");
+      err.flush();
+    }
   }
 
   private void checkOptions() {

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood backup save monday.backup --endpoints 10.0.0.1:8082,10.0.0.2:8082 --rate 20",
+      "  raftwood backup save before.backup --at 10m",
       "  raftwood backup inspect monday.backup",
       "  raftwood backup restore monday.backup --endpoints 10.0.1.1:8082",
       "",
@@ -67,7 +69,17 @@ public final class BackupCommand extends CommandGroup {
       @Mixin RequestFlags options,
       @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
+      @Option(
+              names = "--at",
+              paramLabel = "TIME",
+              description =
+                  "Save the data as it was then, from the nodes' history: a time with a zone"
+                      + " (2026-01-05T14:02:00Z), an age (10m), or log positions"
+                      + " (data-0=1234,data-1=567).")
+          String time,
       @Parameters(paramLabel = "FILE") Path file) {
+    Optional<PastMoment> at =
+        Optional.ofNullable(time).map(text -> PastMoment.parse(text, Instant.now()));
     TransferProgress pace = pace(rate.mibPerSecond(), logged);
     boolean piped = file.toString().equals(PIPE);
     if (piped && streams.terminal().getAsBoolean()) {
@@ -77,10 +89,10 @@ public final class BackupCommand extends CommandGroup {
     String name = piped ? "standard output" : file.toString();
     try {
       if (piped) {
-        return new BackupSave(session(options), pace, spec.commandLine().getErr())
+        return new BackupSave(session(options), pace, spec.commandLine().getErr(), at)
             .run(new BackupWriter(new BackupOutput.ToPipe(streams.out())), name);
       }
-      return new BackupSave(session(options), pace, out()).run(file);
+      return new BackupSave(session(options), pace, out(), at).run(file);
     } catch (IOException e) {
       throw failure("cannot write " + name, e);
     } finally {
@@ -108,10 +120,22 @@ public final class BackupCommand extends CommandGroup {
     }
     try {
       return BackupRotation.run(
-          directory, Instant.now(), keep, file -> save(options, rate, false, file));
+          directory, Instant.now(), keep, file -> save(options, rate, false, null, file));
     } catch (IOException e) {
       throw failure("cannot delete old backups in " + directory, e);
     }
+  }
+
+  @Command(
+      name = "history",
+      mixinStandardHelpOptions = true,
+      description =
+          "Shows the times and log indexes that 'save --at' can reach, by group and node.")
+  int history(@Mixin RequestFlags options) {
+    CommandSession session = session(options);
+    ClusterSummary cluster = ClusterSummary.ask(session);
+    ClusterWindows.ask(session, cluster).print(session, cluster);
+    return ExitCode.OK;
   }
 
   @Command(

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 
 /** {@code raftwood backup save}. Not thread-safe. */
 final class BackupSave {
@@ -26,11 +27,14 @@ final class BackupSave {
   private final CommandSession session;
   private final TransferProgress pace;
   private final PrintWriter out;
+  private final Optional<PastMoment> at;
 
-  BackupSave(CommandSession session, TransferProgress pace, PrintWriter out) {
+  BackupSave(
+      CommandSession session, TransferProgress pace, PrintWriter out, Optional<PastMoment> at) {
     this.session = session;
     this.pace = pace;
     this.out = out;
+    this.at = at;
   }
 
   /** Writes {@code file} and returns the exit code. */
@@ -45,7 +49,11 @@ final class BackupSave {
   /** Writes and closes {@code writer}, whose output is called {@code name}. */
   int run(BackupWriter writer, String name) throws IOException {
     try (writer) {
-      ClusterReader.run(session, source -> report(name, save(source, writer), writer.size()));
+      if (at.isPresent()) {
+        savePast(at.get(), writer, name);
+      } else {
+        ClusterReader.run(session, source -> report(name, save(source, writer), writer.size()));
+      }
     } catch (BackupOutput.CannotRewindException e) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
@@ -65,17 +73,40 @@ final class BackupSave {
     }
     writer.rewind(0);
     for (ClusterSummary.Group group : cluster.groups()) {
-      int before = writer.parts();
-      source.read(
-          group,
-          (node, reader) -> {
-            writer.rewind(before);
-            views.add(read(node, reader, group.name(), writer));
-          });
+      source.read(group, copying(group.name(), writer, views));
     }
     facts.put("pointInTime", source.isPointInTime());
     facts.put("groups", views);
     return writer.finish(facts);
+  }
+
+  private void savePast(PastMoment moment, BackupWriter writer, String name) throws IOException {
+    ClusterSummary cluster = ClusterSummary.ask(session);
+    PastReader source = new PastReader(session, pace, cluster, moment);
+    JSONObject facts = facts(cluster);
+    JSONArray views = new JSONArray();
+    writer.rewind(0);
+    try {
+      for (ClusterSummary.Group group : source.groups()) {
+        source.read(group, copying(group.name(), writer, views));
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    facts.put("at", source.positions());
+    facts.put("pointInTime", cluster.groups().size() == 1);
+    facts.put("groups", views);
+    report(name, writer.finish(facts), writer.size());
+    out.println("positions: " + source.positions());
+    out.flush();
+  }
+
+  private ClusterReader.GroupTask copying(String group, BackupWriter writer, JSONArray views) {
+    int before = writer.parts();
+    return (node, reader) -> {
+      writer.rewind(before);
+      views.add(read(node, reader, group, writer));
+    };
   }
 
   private JSONObject facts(ClusterSummary cluster) {

@@ -16,6 +16,7 @@ public final class TransferProgress {
   private final double bytesPerSecond;
   private final long begin = System.nanoTime();
   private long transferBegin = begin;
+  private long lastNanos = begin;
   private OptionalLong total = OptionalLong.empty();
   private OptionalLong totalItems = OptionalLong.empty();
   private long bytes;
@@ -63,6 +64,15 @@ public final class TransferProgress {
       long due = transferBegin + (long) (bytes / bytesPerSecond * 1e9);
       pause(due - System.nanoTime());
     }
+    lastNanos = System.nanoTime();
+  }
+
+  /** Shows {@code what} the transfer waits for; that time earns no credit under the rate limit. */
+  void waiting(String what) {
+    long now = System.nanoTime();
+    transferBegin += now - lastNanos;
+    lastNanos = now;
+    line.show(() -> what);
   }
 
   public static void pause(long nanos) {

@@ -97,7 +97,7 @@ public final class ApiClient {
   }
 
   /** Sends a read to {@code nodes} and returns the successful responses that arrive promptly. */
-  List<ApiResponse> sendToEach(List<String> nodes, ApiRequest request) {
+  public List<ApiResponse> sendToEach(List<String> nodes, ApiRequest request) {
     Duration wait = Attempts.least(ParallelRequests.PATIENCE, policy.timeout());
     return http.sendToEach(nodes, wait, node -> request).stream().filter(ApiResponse::ok).toList();
   }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -26,13 +27,15 @@ import java.util.stream.Collectors;
  * quarantined.
  *
  * @param cacheExpected whether the cache should be running by now
+ * @param history why this node has dropped history early, if it has
  */
 public record NodeAlarms(
     ClusterDirectory cluster,
     ReplicaHost replicas,
     String self,
     DiskGuard disk,
-    BooleanSupplier cacheExpected) {
+    BooleanSupplier cacheExpected,
+    Supplier<Optional<String>> history) {
   /** The current alarms, given the health of all {@code nodes}. */
   List<Alarm> alarms(List<NodeHealth> nodes) {
     List<Alarm> alarms = new ArrayList<>();
@@ -63,6 +66,7 @@ public record NodeAlarms(
                   + " has diverged from the majority and does not serve this group: stop it"
                   + " and run 'raftwood wipe'"));
     }
+    history.get().ifPresent(why -> alarms.add(new Alarm("history:" + self, why)));
     if (cacheExpected.getAsBoolean()) {
       cluster.map().map(NodeAlarms::cache).ifPresent(alarms::addAll);
     }

@@ -25,6 +25,7 @@ public final class NodeMetrics {
           "divergence",
           "down",
           "exception",
+          "history",
           "test-faults",
           "time",
           "writes");

@@ -82,6 +82,10 @@ public record ServerConfig(
     return List.of(new InitialNode(node.name(), httpEndpoint, raft.endpoint()));
   }
 
+  public HistoryConfig history() {
+    return new HistoryConfig(node.values());
+  }
+
   /** Whether {@code insecure} is set although all ports are allowed without it. */
   public boolean needlesslyInsecure() {
     if (!node.insecure()) {

@@ -21,6 +21,7 @@ public final class Settings {
               RaftConfig.SECTION,
               StorageConfig.SECTION,
               DiskConfig.SECTION,
+              HistoryConfig.SECTION,
               ClusterConfig.SECTION,
               CacheConfig.SECTION,
               WatchConfig.SECTION,

@@ -85,13 +85,15 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
    * @param space the free disk space of a group's replica
    * @param changeBytes memory for the newest changes of all replicas
    * @param eventBudget memory for their events
+   * @param keepsHistory whether data groups archive their snapshots and log
    */
   public record Disk(
       Path raft,
       TabletStore tablets,
       Function<String, ReplicaDiskSpace> space,
       long changeBytes,
-      SharedBudget eventBudget) {}
+      SharedBudget eventBudget,
+      boolean keepsHistory) {}
 
   public ReplicaHost(
       JRaftRuntime runtime,
@@ -362,7 +364,8 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   private ReplicaDirectory directoryOf(String group) {
-    return new ReplicaDirectory(disk.raft().resolve(group));
+    return new ReplicaDirectory(
+        disk.raft().resolve(group), disk.keepsHistory() && !group.equals(ClusterMap.META_GROUP));
   }
 
   @Override

@@ -166,4 +166,15 @@ class BackupEndpointsTest {
     refused(400, "malformed-parameter:body", "/admin/import?family=4", items(1));
     assertThat(server.ask("GET", "/admin/restore/end?id=" + ID).status()).isEqualTo(405);
   }
+
+  @Test
+  void aReplayHasEitherAnIndexOrATime() throws IOException {
+    String replay = "/admin/backup/replay?group=data-0&backup=" + ID;
+    assertThat(json(replay + "&index=7", NOTHING))
+        .containsEntry("state", "failed")
+        .containsEntry("reason", "data-0 has no index 7");
+    for (String bad : List.of("", "&index=-1", "&time=x", "&index=1&time=1")) {
+      assertThat(server.ask("POST", replay + bad).status()).as(bad).isEqualTo(400);
+    }
+  }
 }

@@ -1,8 +1,10 @@
 package io.raftwood.server.http;
 
+import com.alipay.sofa.jraft.Status;
 import io.raftwood.backup.Archive;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
+import io.raftwood.backup.PastViews;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.RestoreMachine;
 import io.raftwood.backup.WriteHolds;
@@ -11,6 +13,8 @@ import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.RecoveryTarget;
+import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.apply.EntryApplier;
@@ -24,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One group, data-0, in memory, with the real machines and without Raft. Thread-safe. */
-final class FakeBackups implements ReplicatedRestoreStore.Client {
+final class FakeBackups implements ReplicatedRestoreStore.Client, PastViews {
   private static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   final InMemoryTablet tablet = new InMemoryTablet("data-0");
@@ -42,7 +46,7 @@ final class FakeBackups implements ReplicatedRestoreStore.Client {
 
   Backups backups() {
     return new Backups(
-        views, new WriteHolds(end -> Map.of()), new ReplicatedRestoreStore(this, ARCHIVES));
+        views, new WriteHolds(end -> Map.of()), new ReplicatedRestoreStore(this, ARCHIVES), this);
   }
 
   /** Applies {@code command}; its result. */
@@ -72,5 +76,16 @@ final class FakeBackups implements ReplicatedRestoreStore.Client {
   @Override
   public CompletableFuture<Bytes> write(String group, Command command, RequestOptions options) {
     return CompletableFuture.completedFuture(apply(command, 1_700_000_000_000L));
+  }
+
+  @Override
+  public Kept kept() {
+    return new Kept(
+        60_000, 100, 10, Map.of("data-0", List.of(new RecoveryWindow(1, 2, 3, 4, true))));
+  }
+
+  @Override
+  public CompletableFuture<Status> replay(String backup, String group, RecoveryTarget target) {
+    return CompletableFuture.completedFuture(new Failed(group + " has no " + target));
   }
 }

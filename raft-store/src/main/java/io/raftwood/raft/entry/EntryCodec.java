@@ -115,6 +115,20 @@ public final class EntryCodec {
     }
   }
 
+  /** The replicated time that the entry {@code bytes} leads to, unless that is later already. */
+  public static long timeOf(Bytes bytes) {
+    KernelCommand command = kernelCommand(bytes).orElse(null);
+    ByteReader reader = new ByteReader(bytes);
+    reader.u8();
+    long stamp = reader.u64();
+    if (command instanceof KernelCommand.StepTime step) {
+      return Math.max(stamp, step.toMillis());
+    }
+    return command instanceof KernelCommand.Raise raise
+        ? Math.max(stamp, raise.clockMillis())
+        : stamp;
+  }
+
   private static Entry read(ByteReader reader) {
     int format = reader.u8();
     if (format != FORMAT && format != FORMAT_WITH_EPOCH) {

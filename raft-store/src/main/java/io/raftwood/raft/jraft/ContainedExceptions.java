@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ public final class ContainedExceptions implements Containment {
   private long lastNanos;
   private long suspectIndex;
   private Step step;
+  private LongConsumer onSuspect = index -> {};
 
   /** The steps of an audit, in their order. */
   public enum Step {
@@ -76,7 +78,13 @@ public final class ContainedExceptions implements Containment {
     suspect(index, Step.COMPARE);
   }
 
+  /** Tells {@code listener} the index of each entry that has thrown or asks for an audit. */
+  synchronized void onSuspect(LongConsumer listener) {
+    onSuspect = listener;
+  }
+
   private void suspect(long index, Step next) {
+    onSuspect.accept(index);
     if (step == Step.NONE) {
       mark(true);
     }

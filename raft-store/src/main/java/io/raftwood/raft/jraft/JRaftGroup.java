@@ -120,9 +120,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     role = new ReplicaRole(spec, state, clock, time);
     costs = new CommandCosts(new CommandKinds(spec.machines())::of, System::nanoTime);
     gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.space().group());
-    handle =
-        JRaftNodeHandle.start(
-            runtime, spec, settings, state, role, lease, proposals::largeEntryWritten);
+    var hooks = new JRaftNodeHandle.Hooks(proposals::largeEntryWritten, contained);
+    handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease, hooks);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
     reads =

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
+import io.raftwood.raft.jraft.pitr.ReplicaArchive;
 import io.raftwood.raft.jraft.request.AppendThreads;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
@@ -14,6 +15,7 @@ import io.raftwood.raft.queue.LeaderLease;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +32,11 @@ final class JRaftNodeHandle {
   private final ChecksummedSnapshots snapshots;
   private final SnapshotTaker snapshotTaker;
   private final IncomingSnapshot incoming;
+  private final Optional<ReplicaArchive> archive;
   private volatile long snapshotIndex;
+
+  /** What has to be connected before the first entry is written or applied. */
+  record Hooks(Runnable largeEntryWritten, ContainedExceptions contained) {}
 
   private JRaftNodeHandle(
       JRaftRuntime runtime,
@@ -39,7 +45,7 @@ final class JRaftNodeHandle {
       ReplicaState state,
       ReplicaRole role,
       LeaderLease lease,
-      Runnable largeEntryWritten) {
+      Hooks hooks) {
     snapshotIndex = spec.directory().lastSnapshotIndex();
     boolean hasPast = spec.directory().exists();
     createDirectory(spec);
@@ -63,7 +69,8 @@ final class JRaftNodeHandle {
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
-    factory.onLargeEntryWritten(largeEntryWritten);
+    factory.onLargeEntryWritten(hooks.largeEntryWritten);
+    archive = openArchive(spec, state, files, factory, hooks.contained);
     node.start(
         factory.options(
             spec,
@@ -92,14 +99,36 @@ final class JRaftNodeHandle {
       ReplicaState state,
       ReplicaRole role,
       LeaderLease lease,
-      Runnable largeEntryWritten) {
-    return new JRaftNodeHandle(runtime, spec, settings, state, role, lease, largeEntryWritten);
+      Hooks hooks) {
+    return new JRaftNodeHandle(runtime, spec, settings, state, role, lease, hooks);
   }
 
   /** The group's name on the wire: replicas of another cluster do not find it. */
   static String groupId(ReplicaSpec spec) {
     String digits = spec.clusterId();
     return spec.group() + "-" + digits.substring(0, Math.min(CLUSTER_ID_DIGITS, digits.length()));
+  }
+
+  private static Optional<ReplicaArchive> openArchive(
+      ReplicaSpec spec,
+      ReplicaState state,
+      SnapshotFiles files,
+      NodeOptionsFactory factory,
+      ContainedExceptions contained) {
+    ReplicaDirectory directory = spec.directory();
+    Optional<ReplicaArchive> opened =
+        ReplicaArchive.open(directory.history(), directory.keepsHistory(), spec.clusterId(), state);
+    opened.ifPresent(
+        archive -> {
+          files.reportTo(archive);
+          factory.onLogCreated(archive::attach);
+          contained.onSuspect(archive::endBefore);
+        });
+    return opened;
+  }
+
+  Optional<ReplicaArchive> archive() {
+    return archive;
   }
 
   ReplicaNode node() {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** JRaft's options: a synced log, bounded memory, timers that all groups of the node share. */
 final class NodeOptionsFactory {
@@ -44,6 +45,7 @@ final class NodeOptionsFactory {
   private final IncomingSnapshot incoming;
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
   private volatile PatchedLog mended;
+  private Consumer<DurableLogStorage> onLogCreated = storage -> {};
   private volatile Runnable onLargeEntryWritten = () -> {};
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
@@ -67,6 +69,11 @@ final class NodeOptionsFactory {
   /** Runs {@code task} on the log's thread whenever a large entry has been written. */
   void onLargeEntryWritten(Runnable task) {
     onLargeEntryWritten = task;
+  }
+
+  /** Hands the log storage to {@code task} before it is opened. */
+  void onLogCreated(Consumer<DurableLogStorage> task) {
+    onLogCreated = task;
   }
 
   private void written(List<LogEntry> entries) {
@@ -166,6 +173,7 @@ final class NodeOptionsFactory {
               damage -> spec.faults().fault(spec.group() + ": its log is damaged", damage),
               () -> spec.space().here().get().atMost(DiskSpace.SHORT));
       storage.serve(NodeOptionsFactory.this::written);
+      onLogCreated.accept(storage);
       log.set(storage);
       return storage;
     }

@@ -27,6 +27,7 @@ final class Reclaims {
   private CompletableFuture<Void> step = CompletableFuture.completedFuture(null);
   private Deadline pause = Deadline.after(PAUSE);
   private long shortagesSeen;
+  private volatile boolean requested;
   private volatile Deadline alarmEnd = Deadline.after(Duration.ZERO);
 
   Reclaims(ReplicaSpec spec, Supplier<Tablet> tablet, SnapshotTaker taker) {
@@ -45,14 +46,20 @@ final class Reclaims {
     boolean goesOn = taker.isUnfinished() && !step.isCompletedExceptionally();
     if (taker.isWasteful() && !tablet.get().awaitsSpace() && (goesOn || pause.passed())) {
       step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
-    } else if (shortages != shortagesSeen && pause.passed()) {
+    } else if (requested || (shortages != shortagesSeen && pause.passed())) {
       // The space that any tablet waits for may be in files that only this snapshot keeps.
       step = snapshot.apply(Cleanup.NONE);
     } else {
       return;
     }
+    requested = false;
     shortagesSeen = shortages;
     pause = Deadline.after(PAUSE);
+  }
+
+  /** Has the next step be taken for its snapshot alone. Thread-safe. */
+  void requestSnapshot() {
+    requested = true;
   }
 
   /** Notes that work of this replica is waiting for disk space. */

@@ -28,20 +28,25 @@ import java.util.stream.Stream;
 
 /**
  * The directory of a replica's Raft state: {@code log} (segments), {@code meta} (term and vote),
- * {@code snapshot}.
+ * {@code snapshot}, and perhaps {@code history}.
  *
  * <p>A replica that left its group is retired: log and snapshots go, term and vote stay, so that a
  * later replica under the same peer id never votes twice in a term; and {@code retired} says where
  * the log ended. While that is being done, the file is called {@code retiring}.
  *
  * @param path the directory
+ * @param keepsHistory whether a replica that runs here archives its snapshots and log
  */
-public record ReplicaDirectory(Path path) {
+public record ReplicaDirectory(Path path, boolean keepsHistory) {
   private static final String SNAPSHOT_PREFIX = "snapshot_";
   private static final String SNAPSHOT_META = "__raft_snapshot_meta";
   private static final String RETIRING = "retiring";
   private static final String TRIMMING = "trimming";
   private static final String RETIRED = "retired";
+
+  public ReplicaDirectory(Path path) {
+    this(path, false);
+  }
 
   /** A durable flag on the replica's state, stored as an empty file of that name. */
   public enum Mark {
@@ -91,6 +96,10 @@ public record ReplicaDirectory(Path path) {
 
   Path log() {
     return path.resolve("log");
+  }
+
+  Path history() {
+    return path.resolve("history");
   }
 
   Path meta() {
@@ -143,6 +152,7 @@ public record ReplicaDirectory(Path path) {
     try {
       DurableFiles.deleteTree(log());
       DurableFiles.deleteTree(snapshot());
+      DurableFiles.deleteTree(history());
       setTrimming(false);
       for (Mark mark : Mark.values()) {
         set(mark, false);

@@ -7,6 +7,7 @@ import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.raft.jraft.patch.PatchedLog;
 import io.raftwood.raft.jraft.patch.RetainedLog;
+import io.raftwood.raft.jraft.pitr.ReplicaArchive;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
 import io.raftwood.raft.jraft.snapshot.SnapshotScrub;
@@ -98,6 +99,16 @@ public final class ReplicaSnapshots {
 
   SnapshotTaker taker() {
     return handle.snapshotTaker();
+  }
+
+  /** The replica's history, if it keeps one. */
+  public Optional<ReplicaArchive> archive() {
+    return handle.archive();
+  }
+
+  /** Asks for a snapshot, which is taken once no copy or audit postpones it. */
+  public void request() {
+    reclaims.requestSnapshot();
   }
 
   Reclaims reclaims() {

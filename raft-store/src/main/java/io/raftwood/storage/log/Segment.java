@@ -34,6 +34,9 @@ final class Segment implements AutoCloseable {
   private int end = SegmentHeader.BYTES;
   private long first;
   private int count;
+  private long lowest = Long.MAX_VALUE;
+  private long highest;
+  private int entriesEnd;
   private int[] offsets = new int[64];
   private int[] sizes = new int[64];
   private int[] checksums = new int[64];
@@ -147,10 +150,20 @@ final class Segment implements AutoCloseable {
       checksums = Arrays.copyOf(checksums, 2 * count);
       marks = Arrays.copyOf(marks, 2 * count);
     }
+    lowest = Math.min(lowest, index);
+    highest = index;
+    entriesEnd = offset + size;
     offsets[count] = offset;
     sizes[count] = size;
     marks[count] = (byte) mark;
     checksums[count++] = checksum;
+  }
+
+  /** What was written here, including entries that the log has given up; empty if nothing. */
+  Optional<LogArchive.Extent> extent() {
+    return entriesEnd == 0
+        ? Optional.empty()
+        : Optional.of(new LogArchive.Extent(path, lowest, highest, entriesEnd));
   }
 
   /** Forgets the entries behind {@code index}. */

@@ -29,6 +29,7 @@ public final class SegmentedLog implements AutoCloseable {
 
   private final LogEntries entries;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+  private volatile Optional<LogArchive> archive = Optional.empty();
   private boolean failed;
 
   private SegmentedLog(SegmentFiles files, LogEntries entries, boolean sync) {
@@ -56,6 +57,49 @@ public final class SegmentedLog implements AutoCloseable {
       entries.segments().add(files.begin(recovery.newest() + 1, entries.last() + 1));
     }
     return new SegmentedLog(files, entries, sync);
+  }
+
+  /** From now on, segments that are given up go to {@code target}. */
+  public void archiveTo(LogArchive target) {
+    archive = Optional.of(target);
+  }
+
+  /** The last index up to which archive and log have all entries after {@code index}. */
+  public long reachAfter(long index) {
+    long reach = index;
+    for (LogArchive.Extent extent : extents()) {
+      if (extent.lowest() <= reach + 1) {
+        reach = Math.max(reach, extent.highest());
+      }
+    }
+    return reach;
+  }
+
+  /** Opens the segment of the archive or the log that has {@code index}, to read from there on. */
+  public SegmentReader readFrom(long index) throws IOException {
+    lock.readLock().lock();
+    try {
+      for (LogArchive.Extent extent : extents()) {
+        if (extent.lowest() <= index && index <= extent.highest()) {
+          return new SegmentReader(extent, index);
+        }
+      }
+      throw new IOException("entry " + index + " is no longer kept");
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  private List<LogArchive.Extent> extents() {
+    lock.readLock().lock();
+    try {
+      return archive
+          .orElseThrow()
+          .followedBy(
+              entries.segments().stream().flatMap(segment -> segment.extent().stream()).toList());
+    } finally {
+      lock.readLock().unlock();
+    }
   }
 
   /** The index of the first entry, or of the one that will be it. */
@@ -197,7 +241,9 @@ public final class SegmentedLog implements AutoCloseable {
         && (segments.getFirst().isEmpty() || segments.getFirst().last() < index)) {
       Segment unused = segments.removeFirst();
       unused.close();
-      files.release(unused.path());
+      if (!archive.flatMap(kept -> unused.extent().map(kept::take)).orElse(false)) {
+        files.release(unused.path());
+      }
     }
   }
 

@@ -6,10 +6,12 @@ import io.raftwood.backup.BackupView;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.NoSuchViewException;
+import io.raftwood.backup.PastViews;
 import io.raftwood.backup.WriteHolds;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.server.client.LongReads;
@@ -41,12 +43,14 @@ public final class BackupHandler {
 
   private final BackupViews views;
   private final WriteHolds holds;
+  private final PastViews past;
   private final LongReads reads;
 
   /** Reads the views of {@code backups}. */
   public BackupHandler(Backups backups, LongReads reads) {
     this.views = backups.views();
     this.holds = backups.holds();
+    this.past = backups.past();
     this.reads = reads;
   }
 
@@ -57,6 +61,8 @@ public final class BackupHandler {
         Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold),
         Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open),
         Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release),
+        Route.only("GET", "admin/backup/history", OutcomeGroup.ADMIN, this::history),
+        Route.only("POST", "admin/backup/replay", OutcomeGroup.ADMIN, this::replay),
         Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page),
         Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end));
   }
@@ -106,6 +112,39 @@ public final class BackupHandler {
                       .toArray(CompletableFuture<?>[]::new))
               .handle((all, leftOut) -> json(List.copyOf(opened)));
         });
+  }
+
+  private void history(ApiExchange call) {
+    call.respondFrom(reads, () -> CompletableFuture.completedFuture(json(past.kept())));
+  }
+
+  private void replay(ApiExchange call) {
+    boolean byTime = AdminParameters.optional(call, "time").isPresent();
+    if (byTime && AdminParameters.optional(call, "index").isPresent()) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "time");
+    }
+    long limit = AdminParameters.number(call, byTime ? "time" : "index", RecoveryTarget.ANY - 1);
+    RecoveryTarget target = byTime ? RecoveryTarget.ofTime(limit) : RecoveryTarget.ofIndex(limit);
+    call.respondWhen(
+        past.replay(backup(call), AdminParameters.required(call, "group"), target),
+        status -> json(ofReplay(status)));
+  }
+
+  private static Map<String, Object> ofReplay(PastViews.Status status) {
+    if (status instanceof PastViews.Ready ready) {
+      return Map.of(
+          "state",
+          "ready",
+          "view",
+          described(ready.view()),
+          "lagMillis",
+          ready.lagMillis(),
+          "leadMillis",
+          ready.leadMillis());
+    }
+    return status instanceof PastViews.Running running
+        ? Map.of("state", "running", "done", running.done(), "total", running.total())
+        : Map.of("state", "failed", "reason", ((PastViews.Failed) status).reason());
   }
 
   private static String backup(ApiExchange call) {

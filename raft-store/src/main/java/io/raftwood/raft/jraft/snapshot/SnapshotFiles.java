@@ -16,6 +16,7 @@ import io.raftwood.storage.TabletClosedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +39,7 @@ public final class SnapshotFiles {
   private final Executor background;
   private final Consumer<Long> saved;
   private final Consumer<StorageException> damaged;
+  private volatile Optional<SnapshotListener> listener = Optional.empty();
 
   /**
    * The snapshot files of {@code group}.
@@ -61,8 +63,13 @@ public final class SnapshotFiles {
     this.damaged = damaged;
   }
 
+  public void reportTo(SnapshotListener target) {
+    listener = Optional.of(target);
+  }
+
   /** Apply thread. Calls {@code done} exactly once, from another thread. */
   public void save(ReplicaState state, SnapshotWriter writer, Closure done) {
+    listener.ifPresent(SnapshotListener::taking);
     Position position = state.applied();
     Path directory = Path.of(writer.getPath(), TABLET);
     RuntimeException failure = null;
@@ -107,6 +114,7 @@ public final class SnapshotFiles {
         return new Status(RaftError.EIO, "the tablet is damaged");
       }
       addFiles(writer, manifest);
+      listener.ifPresent(told -> told.taken(directory, position, tablet.generation()));
       saved.accept(position.index());
       return Status.OK();
     } catch (RuntimeException e) {
@@ -172,6 +180,7 @@ public final class SnapshotFiles {
       SnapshotManifest.verify(directory);
     }
     long before = state.applied().index();
+    listener.ifPresent(SnapshotListener::installing);
     state.install(directory);
     saved.accept(index);
     LOG.info("{}: installed the snapshot at index {} (was at {})", group, index, before);

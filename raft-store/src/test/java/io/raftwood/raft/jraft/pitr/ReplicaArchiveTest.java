@@ -1,0 +1,184 @@
+package io.raftwood.raft.jraft.pitr;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InProcessCluster;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RecoveryTarget;
+import io.raftwood.raft.RecoveryWindow;
+import io.raftwood.raft.apply.Position;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.JRaftGroupSettings;
+import io.raftwood.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class ReplicaArchiveTest {
+  @TempDir Path directory;
+  private InProcessCluster cluster;
+
+  @BeforeEach
+  void start() {
+    cluster = new InProcessCluster(directory, 1, JRaftGroupSettings.DEFAULT);
+    restart(true);
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+    assertThat(cluster.faults).isEmpty();
+  }
+
+  private void restart(boolean history) {
+    cluster.stop(0);
+    cluster.keepHistory(history);
+    cluster.start(0);
+    cluster.awaitLeader();
+  }
+
+  private ReplicaArchive archive() {
+    return cluster.replica(0).snapshots().archive().orElseThrow();
+  }
+
+  private Position commit(Command command) {
+    cluster.replica(0).propose(command, Deadline.after(InProcessCluster.PATIENCE)).join();
+    return cluster.replica(0).read(Position::read);
+  }
+
+  private Position put(int bytes) {
+    KvCommand put =
+        new KvCommand.Put(RecordId.key(Bytes.utf8("k")), Bytes.wrap(new byte[bytes]), 0, 0);
+    return commit(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put)));
+  }
+
+  private Position base() {
+    Position position = put(1);
+    cluster.replica(0).control().snapshot().join();
+    return position;
+  }
+
+  private Position passHour() {
+    return commit(new KernelCommand.Raise(0, put(1).clockMillis() + 3_600_000).toCommand());
+  }
+
+  private Position replayed(RecoveryTarget target, LogReplay.Progress progress) throws IOException {
+    try (LogReplay replay = new LogReplay(archive(), target, cluster.tablets(0))) {
+      return Position.read(replay.run(List.of(new KvMachine()), progress));
+    }
+  }
+
+  private void assertReaches(Position position) throws IOException {
+    assertThat(replayed(RecoveryTarget.ofIndex(position.index()), (done, total) -> {}))
+        .isEqualTo(position);
+  }
+
+  private void assertOutside(Position position) {
+    assertThatThrownBy(() -> assertReaches(position)).hasMessageContaining("outside");
+  }
+
+  @Test
+  void thinningKeepsEveryMomentAndExpiryThoseOfTheRetention() throws IOException {
+    List<Position> hours = new ArrayList<>();
+    for (int hour = 0; hour < 6; hour++) {
+      base();
+      hours.add(put(3 << 20));
+      passHour();
+    }
+    archive().thin(3);
+    restart(true);
+    assertThat(archive().spans()).hasSize(3);
+    assertThat(archive().windows()).hasSize(1);
+    for (Position position : hours) {
+      assertReaches(position);
+    }
+    long bytes = archive().bytes();
+    assertThat(bytes).isGreaterThan(12 << 20);
+
+    archive().expire(Duration.ofMinutes(90));
+    assertOutside(hours.get(0));
+    assertReaches(hours.get(4));
+    assertThat(archive().bytes()).isLessThan(bytes - (6 << 20));
+  }
+
+  @Test
+  void aTimeEndsBeforeTheEntryThatStepsBeyondIt() throws IOException {
+    base();
+    Position stepped = passHour();
+    RecoveryTarget before = RecoveryTarget.ofTime(stepped.clockMillis() - 1);
+    assertThat(replayed(before, (done, total) -> {}).index()).isEqualTo(stepped.index() - 1);
+    assertThat(replayed(RecoveryTarget.ofTime(stepped.clockMillis()), (done, total) -> {}))
+        .isEqualTo(stepped);
+    assertThat(archive().spans().get(0).leadMillis()).isPositive();
+    assertThat(archive().wantsBase(Duration.ofMinutes(30))).isTrue();
+    assertThat(archive().wantsBase(Duration.ofHours(2))).isFalse();
+  }
+
+  @Test
+  void anAuditEndsAWindowForGood() throws IOException {
+    base();
+    Position before = put(1);
+    commit(KernelCommand.Barrier.AUDIT.toCommand());
+    Position inDoubt = put(1);
+    base();
+    Position after = put(1);
+    base();
+    restart(true);
+    archive().thin(1);
+
+    assertThat(archive().windows()).map(RecoveryWindow::open).containsExactly(false, true);
+    assertReaches(before);
+    assertOutside(inDoubt);
+    assertReaches(after);
+  }
+
+  @Test
+  void aCancelledOrDamagedReplayLeavesNothingBehind() throws IOException {
+    base();
+    Position last = put(1);
+    LogReplay.Progress cancel =
+        (done, total) -> {
+          throw new ReplayFailedException(done + " of " + total);
+        };
+    assertThatThrownBy(() -> replayed(RecoveryTarget.ofIndex(last.index()), cancel))
+        .hasMessage("1 of 1");
+    assertThat(cluster.tablets(0).groups()).containsExactly("data-0");
+
+    Files.delete(archive().pathOf(archive().spans().get(0).base()).resolve("CURRENT"));
+    assertThatThrownBy(() -> assertReaches(last)).isInstanceOf(StorageException.class);
+    assertReaches(base());
+  }
+
+  @Test
+  void suspensionAnotherClusterIdAndTurningItOffDeleteEverything() throws IOException {
+    base();
+    archive().suspend();
+    assertOutside(base());
+    assertThat(archive().bytes()).isZero();
+    archive().resume();
+    assertReaches(base());
+
+    Path root = cluster.replica(0).directory().path().resolve("history");
+    Path kept = archive().pathOf(archive().spans().get(0).base());
+    assertThat(ReplicaArchive.open(root, true, "other", archive().state())).isPresent();
+    assertThat(kept).doesNotExist();
+    restart(false);
+    assertThat(root).doesNotExist();
+  }
+}
