@@ -416,6 +416,21 @@ tests:
               summary: A leader gave up retaining its log for a replica that is being copied
               runbook: docs/operations/runbook.md#raftwoodcopyatrisk
 
+  - name: a purge that stays behind, and one that catches up
+    interval: 15s
+    input_series:
+      - {series: 'raftwood_database_expiry_lag_seconds{instance="a", group="data-0", database="1"}', values: "120x80"}
+      - {series: 'raftwood_database_expiry_lag_seconds{instance="a", group="data-1", database="1"}', values: "0+15x20 0x60"}
+    alert_rule_test:
+      - {alertname: RaftwoodExpiryLags, eval_time: 5m, exp_alerts: []}
+      - alertname: RaftwoodExpiryLags
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, group: data-0}
+            exp_annotations:
+              summary: Expired keys of data-0 have awaited their purge for 2m 0s
+              runbook: docs/operations/runbook.md#raftwoodexpirylags
+
   - name: a group whose time lags, and one that has stepped over an outage
     interval: 15s
     input_series:

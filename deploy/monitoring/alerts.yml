@@ -293,6 +293,14 @@ groups:
           summary: A node has kept the cluster from its next feature level for two days
           runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
 
+      - alert: RaftwoodExpiryLags
+        expr: max by (group) (raftwood_database_expiry_lag_seconds) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Expired keys of {{ $labels.group }} have awaited their purge for {{ humanizeDuration $value }}"
+          runbook: docs/operations/runbook.md#raftwoodexpirylags
+
       - alert: RaftwoodTimeLags
         expr: max by (group) (raftwood_time_lag_seconds) > 60
         for: 10m

@@ -35,6 +35,7 @@ import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.ReplicaAudits;
 import io.raftwood.server.pitr.NodeArchives;
 import io.raftwood.server.replica.DurationMetrics;
+import io.raftwood.server.replica.KeyspaceMetrics;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.time.NodeTime;
@@ -87,6 +88,8 @@ record AdminAssembly(
     ReplicaHost replicas = node.replicas;
     new ReplicaMetrics(replicas).register(registry);
     new LimitMetrics(eviction).register(registry);
+    new KeyspaceMetrics(replicas, node.cluster, node.tablets.disk())
+        .register(registry, node.machines.expired());
     new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);
     new DurationMetrics(replicas).register(registry);
     new StorageMetrics(node.tablets.disk()).register(registry);

@@ -214,7 +214,7 @@ class ColdApplyTest {
       tablet.commit(batch);
 
       assertThat(StateHash.of(tablet)).isEqualTo(StateHash.of(model.tablet()));
-      assertThat(expired.keys().sum()).isEqualTo(model.expiredKeys());
+      assertThat(expired.allKeys()).isEqualTo(model.expiredKeys());
       applier.load(inMemory);
       assertThat(applied).isEqualTo(applier.apply(inMemory.newBatch(), index, 1, log.get(0)));
     }

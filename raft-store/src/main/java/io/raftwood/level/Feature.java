@@ -132,6 +132,12 @@ public enum Feature {
 
   /** Databases can have size limits, and evict keys. */
   DATABASE_LIMITS(8),
+
+  /** A purge goes through all databases, so its result tells a backlog, for which writers wait. */
+  PACED_PURGES(8),
+
+  /** Nodes ask how far purges lag, to invalidate tracked keys ahead of them. */
+  PURGE_LAGS(8),
   /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
   MERGED_WRITES(8),
   /** Groups pick the key of {@code RANDOMKEY}, evenly; so do scripts and transactions. */

@@ -31,6 +31,11 @@ public final class RedisLimits {
   /** The memory overhead per element of a reply. */
   public static final int REPLY_OVERHEAD = 100;
 
+  /**
+   * Most keys of a {@code DEL} outside of transactions and scripts: all that {@code KEYS} returns.
+   */
+  public static final int DELETED_KEYS_MAX = REPLY_BYTES_MAX / REPLY_OVERHEAD;
+
   /** How deep the arrays of a script's reply may be nested. */
   public static final int REPLY_DEPTH_MAX = 100;
 

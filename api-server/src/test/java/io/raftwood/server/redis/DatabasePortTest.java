@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
 import java.util.List;
@@ -81,7 +82,32 @@ class DatabasePortTest {
     assertThat(ask("INFO server")).doesNotContain("Keyspace");
 
     client.ask("EVAL", "for i = 1, 9999 do redis.call('setex', i, 1000, '') end", "0");
-    assertThat(ask("INFO keyspace")).contains("db15:keys=10002,expires=unknown\r\n");
+    assertThat(ask("INFO keyspace")).containsPattern("db15:keys=10002,expires=1000[012]\r\n");
+    client.ask(
+        "EVAL",
+        "for i = 1, 9999 do redis.call('setex', 'x' .. i, 1000, '') redis.call('set', 'y' .. i, '') end",
+        "0");
+    assertThat(ask("INFO keyspace"))
+        .containsPattern("db15:keys=30000,expires=(18|19|20|21)\\d{3}\r\n");
+  }
+
+  @Test
+  void aDeleteTakesMoreKeysThanOtherCommandsExceptInATransaction() throws IOException {
+    String keys = " first" + " absent".repeat(RedisLimits.KEYS_MAX) + " last first";
+    assertThat(
+            ask(
+                "SELECT 2",
+                "MSET first 1 last 2 stays 3",
+                "SELECT 1",
+                "MULTI",
+                "SELECT 2",
+                "DEL" + keys,
+                "EXEC"))
+        .isEqualTo("*2\r\n+OK\r\n-ERR a command has at most 100000 keys, not 100003\r\n");
+    assertThat(ask("WATCH none", "UNLINK" + keys)).isEqualTo(":2\r\n");
+    assertThat(ask("DEL" + " stays".repeat(RedisLimits.DELETED_KEYS_MAX + 1)))
+        .startsWith("-ERR a command has at most 335544 keys");
+    assertThat(ask("DBSIZE")).isEqualTo(":1\r\n");
   }
 
   @Test

@@ -48,7 +48,7 @@ class ToolCommandsTest {
         RespClient client = server.connect()) {
       int input = "INFO\r\n".length();
       int output = 0;
-      server.expired.keys().add(7);
+      server.expired.keys(3).add(7);
       server.expired.fields().add(9);
       for (String request : requests) {
         input += request.length() + 2;

@@ -35,6 +35,9 @@ public final class CacheKeeper implements Housekeeper {
   private final CacheActivity activity;
   private final long budget;
 
+  /** Purge and eviction alternate while both are due. */
+  private volatile boolean purgedLast;
+
   public CacheKeeper(CacheActivity activity, long budget) {
     this.activity = activity;
     this.budget = budget;
@@ -53,12 +56,13 @@ public final class CacheKeeper implements Housekeeper {
     if (figures.budget() != budget) {
       return command(new CacheCommand.SetBudget(budget));
     }
-    if (purgeDue(view, clockMillis)) {
+    boolean full = figures.bytes() > budget / 100 * HIGH_WATER;
+    boolean purges = !(full && purgedLast) && purgeDue(view, clockMillis);
+    purgedLast = purges && full;
+    if (purges) {
       return command(new CacheCommand.Purge(PURGE_RECORDS));
     }
-    return figures.bytes() > budget / 100 * HIGH_WATER
-        ? command(eviction(view, figures))
-        : Optional.empty();
+    return full ? command(eviction(view, figures)) : Optional.empty();
   }
 
   private static Optional<Command> command(CacheCommand command) {

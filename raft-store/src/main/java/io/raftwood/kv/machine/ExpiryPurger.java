@@ -3,6 +3,8 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.object.ObjectPurge;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ForeignRows;
@@ -24,10 +26,7 @@ public final class ExpiryPurger implements Housekeeper {
   /** Records removed by one purge: some milliseconds of work on the apply thread. */
   private static final int RECORDS = 1000;
 
-  /**
-   * Elements removed by one purge, which take less time each. There are ten purges a second, and
-   * clients who replace large objects all the time must not leave more behind than is removed.
-   */
+  /** Elements removed by one purge, which take less time each. */
   private static final int ELEMENTS = 5000;
 
   private static final Command RECORDS_PURGE = purge(RECORDS);
@@ -56,6 +55,12 @@ public final class ExpiryPurger implements Housekeeper {
     return Databases.used(view).stream()
         .flatMap(database -> due(Databases.in(database, view), clockMillis).stream())
         .findFirst();
+  }
+
+  @Override
+  public int purgedOfBacklog(Bytes result) {
+    KvResult.Purged purged = (KvResult.Purged) KvResultCodec.decode(result);
+    return purged.more() ? purged.removed() : 0;
   }
 
   /** The purge that one database needs, if any. */

@@ -50,7 +50,7 @@ public final class KvMachine implements TransactionalMachine {
   public Bytes apply(ApplyContext context, Bytes command) {
     KvResult result =
         KvCommandCodec.decode(command)
-            .dispatch(new RecordWriter(context, expired.keys()::increment));
+            .dispatch(new RecordWriter(context, database -> expired.keys(database).increment()));
     expired.fields().add(context.budget().drainExpiredFields());
     return KvResultCodec.encode(result);
   }
@@ -75,7 +75,7 @@ public final class KvMachine implements TransactionalMachine {
     KvCommand decoded = KvCommandCodec.decode(command);
     return decoded instanceof KvCommand.PurgeExpired
         ? DryRun.NONE
-        : DryRun.of(scratch -> decoded.dispatch(new RecordWriter(scratch, () -> {})));
+        : DryRun.of(scratch -> decoded.dispatch(new RecordWriter(scratch, database -> {})));
   }
 
   @Override

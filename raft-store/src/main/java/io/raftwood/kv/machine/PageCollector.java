@@ -20,6 +20,9 @@ import java.util.Optional;
 
 /** The builder of one page of a listing. For one thread, within one query. */
 final class PageCollector {
+  /** A page with a cursor ends after this many expired records. */
+  private static final int EXPIRED_MAX = 10_000;
+
   private final QueryClock clock;
   private final ForeignRows foreign;
   private final long offset;
@@ -41,7 +44,7 @@ final class PageCollector {
     this.withValues = withValues;
   }
 
-  /** The page has a cursor, so it may end among foreign rows. */
+  /** The page has a cursor, so it may end among foreign or expired rows. */
   void allowShortPage() {
     mayBeShort = true;
   }
@@ -75,11 +78,15 @@ final class PageCollector {
         }
       } else if (toSkip() > 0) {
         passed++;
-      } else if (isFull() || !takeOne(view, rows)) {
+      } else if (isFull() || hasPassedEnough() || !takeOne(view, rows)) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean hasPassedEnough() {
+    return mayBeShort && passed - records.size() >= EXPIRED_MAX && !clock.isOfEntry();
   }
 
   private boolean takeOne(StorageView view, StorageCursor rows) {

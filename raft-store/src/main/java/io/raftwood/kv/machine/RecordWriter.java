@@ -10,38 +10,25 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.Ttl;
-import io.raftwood.kv.object.ObjectPurge;
-import io.raftwood.kv.object.PurgeBudget;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Catalogues;
-import io.raftwood.kv.row.Databases;
-import io.raftwood.kv.row.ForeignRows;
-import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
-import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
-import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.StorageCursor;
-import io.raftwood.storage.StorageView;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Applies one command on records.
  *
- * @param expired is run for each expired key or object that is purged
+ * @param expired is told the database of each expired key or object that is purged
  */
-record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
-  /** Scatters revisions (Fibonacci hashing): a steady load adds the same number between purges. */
-  private static final long TURN_FACTOR = 0x9e3779b97f4a7c15L;
+record RecordWriter(ApplyContext context, IntConsumer expired)
+    implements KvCommand.Handler<KvResult> {
 
   @Override
   public KvResult put(KvCommand.Put command) {
@@ -157,105 +144,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
 
   @Override
   public KvResult purgeExpired(KvCommand.PurgeExpired command) {
-    List<Integer> due = dueDatabases();
-    if (due.isEmpty()) {
-      return purge(0, command.limit());
-    }
-    // Database 0 and one other share the limit. The others take turns, so that none starves.
-    int turn = due.get((int) ((context.revision() * TURN_FACTOR >>> Integer.SIZE) % due.size()));
-    KvResult.Purged first = purge(0, command.limit() / 2);
-    KvResult.Purged other = purge(turn, command.limit() - first.removed());
-    return new KvResult.Purged(
-        first.removed() + other.removed(), first.more() || other.more() || due.size() > 1);
-  }
-
-  /** The databases other than 0 that have something to purge. */
-  private List<Integer> dueDatabases() {
-    if (!Feature.DATABASES.isEnabledAt(context.level())) {
-      return List.of();
-    }
-    return Databases.used(context.batch()).stream()
-        .filter(database -> database != 0 && isDue(Databases.in(database, context.batch())))
-        .toList();
-  }
-
-  private boolean isDue(StorageView database) {
-    return ExpiryPurger.due(database, context.clockMillis()).isPresent();
-  }
-
-  private KvResult.Purged purge(int database, int limit) {
-    return new RecordWriter(Databases.in(database, context), expired)
-        .purge(
-            limit,
-            due ->
-                DryRun.eachKey(
-                        due,
-                        limit,
-                        (scratch, key) ->
-                            new RecordWriter(scratch, () -> {})
-                                .removeExpired(key, new PurgeBudget(limit, scratch.level())))
-                    .in(scratch -> Databases.in(database, scratch))
-                    .expectIn(context));
-  }
-
-  /** Tells {@code begins} what earlier purges, committed or not, have left of the expiry index. */
-  private KvResult.Purged purge(int limit, Consumer<KeyRange> begins) {
-    PurgeBudget budget = new PurgeBudget(limit, context.level());
-    KeyRange due = RowKeys.expiredAt(context.clockMillis());
-    try (StorageCursor cursor = context.batch().scan(due)) {
-      for (boolean first = true; cursor.next(); first = false) {
-        if (first) {
-          begins.accept(new KeyRange(cursor.key(), due.to()));
-        }
-        if (!budget.isLeft() || !removeExpired(cursor.key(), budget)) {
-          return new KvResult.Purged(limit - budget.rowsLeft(), true);
-        }
-      }
-    }
-    int removed = limit - budget.rowsLeft();
-    KvResult.Purged elements = ObjectPurge.run(context.batch(), limit - removed);
-    return new KvResult.Purged(removed + elements.removed(), elements.more());
-  }
-
-  /** Removes a record, an object or fields; returns false if expired fields may be left. */
-  private boolean removeExpired(Bytes expiryKey, PurgeBudget budget) {
-    Bytes rowKey = RowKeys.expiringRow(expiryKey);
-    if (ForeignRows.isForeign(context.ownership(), rowKey)) {
-      // The owning group reports the expiry, and trimming deletes the other rows here.
-      context.batch().delete(expiryKey);
-      budget.take(rowKey.length());
-      return true;
-    }
-    if (ObjectKeys.isHead(rowKey)) {
-      return purgeObject(new StoredObject(context, ObjectKeys.name(rowKey)), budget);
-    }
-    RecordId id = RowKeys.recordId(rowKey);
-    StoredRecord record = new StoredRecord(context, id);
-    record.remove();
-    if (id.kind() == RecordKind.KEY) {
-      expired.run();
-    }
-    budget.take(
-        id.name().length() + record.row().map(RecordRow::valueLength).orElse(0).longValue());
-    return true;
-  }
-
-  private boolean purgeObject(StoredObject object, PurgeBudget budget) {
-    if (object.found().isEmpty()) {
-      if (!object.endsByFields()) {
-        expired.run();
-      }
-      object.dropForGood();
-      budget.take(0);
-      return true;
-    }
-    int before = budget.rowsLeft();
-    object.purgeFields(budget);
-    if (budget.rowsLeft() == before) {
-      // The field that was due has been renewed or removed. The visit still counts.
-      budget.take(0);
-    }
-    return budget.isLeft();
+    return new GroupPurge(context, expired).run(command.limit());
   }
 
   @Override

@@ -24,6 +24,11 @@ public final class PurgeBudget {
     return rowsLeft;
   }
 
+  /** Notes removals that have a limit in bytes of their own. */
+  public void takeRows(int rows) {
+    rowsLeft -= rows;
+  }
+
   /** Notes one removal; the last may take more bytes than are left. */
   public void take(long bytes) {
     rowsLeft--;

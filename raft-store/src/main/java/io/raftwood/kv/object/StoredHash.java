@@ -104,6 +104,7 @@ final class StoredHash {
       detail = detail.minusExpiry();
     }
     if (next != 0) {
+      context.budget().notePurgeable(1);
       detail = detail.plusExpiry(next);
       expiries(detail).add(batch, field, next);
       latestRemoved &= next != detail.latest();

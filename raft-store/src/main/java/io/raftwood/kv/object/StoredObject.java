@@ -226,6 +226,7 @@ public final class StoredObject {
 
   /** Sets from when on the object, which exists, counts as absent; 0 = never. */
   public void expireAt(long expiryMillis) {
+    context.budget().notePurgeable(expiryMillis == 0 ? 0 : 1);
     present = Optional.of(present.orElseThrow().until(expiryMillis));
   }
 
@@ -266,6 +267,8 @@ public final class StoredObject {
     removals = 0;
     long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
     Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
+    // Any object may be dropped later, and an element has up to two rows.
+    context.budget().notePurgeable(2 * Math.max(0, elements));
     indexExpiry(next);
     Heads.put(batch, name, next);
     stored = Optional.of(next);

@@ -2,14 +2,11 @@ package io.raftwood.kv.row;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.Keyspace;
-import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
@@ -18,9 +15,6 @@ import java.util.stream.IntStream;
  * group. Pure functions.
  */
 public final class Databases {
-
-  /** The rows of an expiry index that {@link #expiring} reads at most. */
-  private static final int COUNTED_EXPIRIES_MAX = 10_000;
 
   private Databases() {}
 
@@ -72,24 +66,5 @@ public final class Databases {
   public static long size(int database, StorageView group) {
     StorageView rows = in(database, group);
     return Catalogue.totals(rows).keys().count() + Catalogue.objects(rows).count();
-  }
-
-  /** How many keys and objects have an expiry; empty if there are too many to count. */
-  public static OptionalLong expiring(int database, QueryContext group) {
-    Ownership ownership = group.ownership().in(database);
-    long count = 0;
-    try (StorageCursor index = in(database, group.view()).scan(Keyspace.EXPIRY.range())) {
-      for (int read = 0; index.next(); read++) {
-        if (read == COUNTED_EXPIRIES_MAX) {
-          return OptionalLong.empty();
-        }
-        Bytes row = RowKeys.expiringRow(index.key());
-        boolean named =
-            row.at(0) == Keyspace.KV.tag()
-                || ObjectKeys.isHead(row) && !index.value().equals(ObjectKeys.ONLY_FIELDS_EXPIRE);
-        count += named && !ForeignRows.isForeign(ownership, row) ? 1 : 0;
-      }
-    }
-    return OptionalLong.of(count);
   }
 }

@@ -119,6 +119,7 @@ public final class StoredRecord {
     }
     reportWritten(next);
     if (next.expiryMillis() != 0 && !indexed) {
+      context.budget().notePurgeable(1);
       batch.put(RowKeys.expiry(next.expiryMillis(), rowKey), Bytes.EMPTY);
     }
     batch.put(place, next.encoded());

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The deterministic kernel of a group: turns committed entries into changes of a batch. Equal
@@ -66,6 +67,7 @@ public final class EntryApplier {
   private final Containment containment;
   private final IdempotencyTable idempotency = new IdempotencyTable();
   private final OwnershipChanges splits;
+  private final AtomicLong purgeable = new AtomicLong();
   private Position position = Position.ZERO;
   private int level = FeatureLevel.FIRST;
   private Ownership ownership = Ownership.INITIAL;
@@ -105,6 +107,11 @@ public final class EntryApplier {
    */
   public Position position() {
     return position;
+  }
+
+  /** The sum of {@link EntryBudget#purgeable} over all entries so far; any thread. */
+  public long purgeable() {
+    return purgeable.get();
   }
 
   void reportTo(ApplyProgress listener) {
@@ -215,6 +222,7 @@ public final class EntryApplier {
     for (Command command : commands) {
       results.add(round.apply(command));
     }
+    purgeable.addAndGet(round.budget.purgeable());
     idempotency.purge(batch, start.clockMillis(), round.commands + PURGE_SURPLUS);
     advance(batch, new Position(start.index(), start.term(), round.revision, start.clockMillis()));
     return new AppliedEntry(results, OptionalLong.empty());

@@ -159,6 +159,11 @@ public final class ReplicaState implements AutoCloseable {
     return read(applier::isSettled);
   }
 
+  /** How many items that a purge may have to remove were written since this replica started. */
+  public long purgeable() {
+    return applier.purgeable();
+  }
+
   /** Why {@code command} must not enter the log yet, if its feature level is above the group's. */
   public Optional<LevelTooLowException> tooEarly(Command command) {
     return levels.refusal(command, view.level);

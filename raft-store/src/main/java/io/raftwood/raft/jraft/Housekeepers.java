@@ -11,18 +11,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Proposes the commands of a group's housekeepers, one at a time. Run by one thread. */
+/**
+ * Proposes the commands of a group's housekeepers. Each has at most one in flight, and waits for no
+ * other. Run by one thread.
+ */
 final class Housekeepers {
   /**
    * The pause of a housekeeper whose command was undone. It would repeat that command at once,
-   * which would starve later housekeepers and keep the audit from ending.
+   * which would keep the audit from ending.
    */
   static final Duration BACKOFF = Duration.ofMinutes(10);
 
@@ -31,12 +34,17 @@ final class Housekeepers {
   private final DiskReads disk;
   private final LongSupplier nanos;
   private final Map<Housekeeper, Long> undoneNanos = new ConcurrentHashMap<>();
-  private volatile boolean proposing;
+  private final Set<Housekeeper> proposing = ConcurrentHashMap.newKeySet();
 
   /** The last round that had to wait, and so ran on another thread. */
   private CompletableFuture<Void> cold = CompletableFuture.completedFuture(null);
 
-  /** Earlier ones of {@code keepers} go first. */
+  /** Where the commands go. */
+  @FunctionalInterface
+  interface Log {
+    CompletableFuture<Committed> propose(Housekeeper keeper, Command command);
+  }
+
   Housekeepers(
       List<Housekeeper> keepers,
       ContainedExceptions contained,
@@ -48,10 +56,13 @@ final class Housekeepers {
     this.nanos = nanos;
   }
 
-  /** Gives {@code log} the first command that is due, unless the last one is still in flight. */
-  void propose(
-      StorageView view, long clockMillis, Function<Command, CompletableFuture<Committed>> log) {
-    if (!cold.isDone() || proposing) {
+  ContainedExceptions contained() {
+    return contained;
+  }
+
+  /** Gives {@code log} the commands that are due. */
+  void propose(StorageView view, long clockMillis, Log log) {
+    if (!cold.isDone()) {
       return;
     }
     if (cold.isCompletedExceptionally()) {
@@ -89,27 +100,22 @@ final class Housekeepers {
     }
   }
 
-  private void round(
-      StorageView view,
-      long clockMillis,
-      Function<Command, CompletableFuture<Committed>> log,
-      DiskReads reads) {
+  private void round(StorageView view, long clockMillis, Log log, DiskReads reads) {
     for (Housekeeper keeper : keepers) {
       Optional<Command> command =
-          backsOff(keeper)
+          proposing.contains(keeper) || backsOff(keeper)
               ? Optional.empty()
               : reads.withoutWaiting(() -> next(keeper, view, clockMillis));
       if (command.isPresent()) {
-        proposing = true;
-        log.apply(command.get())
+        proposing.add(keeper);
+        log.propose(keeper, command.get())
             .whenComplete(
                 (done, failure) -> {
                   if (failure == null && done.result().equals(Committed.UNDONE)) {
                     undoneNanos.put(keeper, nanos.getAsLong());
                   }
-                  proposing = false;
+                  proposing.remove(keeper);
                 });
-        return;
       }
     }
   }

@@ -2,6 +2,8 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
@@ -10,11 +12,13 @@ import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
-import io.raftwood.raft.queue.ClusterClock;
+import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.raft.queue.PurgePacer;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +29,9 @@ import org.slf4j.LoggerFactory;
 final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int STAGGER_STEPS = 16;
-  private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
+
+  /** Longer than clients wait, so that no queue of theirs outlasts a housekeeper's command. */
+  private static final Duration PROPOSAL_TIME = Duration.ofMinutes(1);
 
   /** The pause between two snapshots that are only taken to compact the log. */
   private static final Duration FREEING_PAUSE = Duration.ofSeconds(5);
@@ -40,10 +46,9 @@ final class Housekeeping {
   private final JRaftGroupSettings settings;
   private final ReplicaState state;
   private final ReplicaRole role;
-  private final ClusterClock clock;
   private final SnapshotTaker snapshots;
   private final LogRetention retention;
-  private final ContainedExceptions contained;
+  private final PurgePacer pacer;
   private final Housekeepers keepers;
   private boolean begun;
   private boolean postponed;
@@ -59,15 +64,14 @@ final class Housekeeping {
       JRaftGroupSettings settings,
       ReplicaState state,
       ReplicaRole role,
-      ClusterClock clock,
       ReplicaSnapshots snapshots,
-      ContainedExceptions contained) {
-    this.contained = contained;
+      ContainedExceptions contained,
+      PurgePacer pacer) {
+    this.pacer = pacer;
     this.spec = spec;
     this.settings = settings;
     this.state = state;
     this.role = role;
-    this.clock = clock;
     this.snapshots = snapshots.taker();
     retention = snapshots.retention();
     // An audit may never end, and its log must not fill the disk.
@@ -86,7 +90,7 @@ final class Housekeeping {
   }
 
   ContainedExceptions contained() {
-    return contained;
+    return keepers.contained();
   }
 
   /** One round, on the ticker; does not block. */
@@ -96,8 +100,8 @@ final class Housekeeping {
       try {
         keepers.propose(
             state.tablet(),
-            clock.stamp(),
-            command -> group.propose(command.routedBy(epoch), Deadline.after(PROPOSAL_TIME)));
+            role.clock().stamp(),
+            (keeper, command) -> propose(group, keeper, command.routedBy(epoch)));
       } catch (TabletClosedException e) {
         // A snapshot is being installed, so this replica leads no longer.
       }
@@ -124,6 +128,14 @@ final class Housekeeping {
       flushNanos = now;
       snapshots.flush(workLimit());
     }
+  }
+
+  private CompletableFuture<Committed> propose(
+      JRaftGroup group, Housekeeper keeper, Command command) {
+    return pacer.propose(
+        command,
+        next -> group.propose(next, Deadline.after(PROPOSAL_TIME)),
+        done -> done.result().equals(Committed.UNDONE) ? 0 : keeper.purgedOfBacklog(done.result()));
   }
 
   /** Begins a snapshot if one is due. */
@@ -191,7 +203,7 @@ final class Housekeeping {
 
   /** JRaft compacts the log only at the second snapshot, which an idle group would not take. */
   private boolean wantsCompaction(long firstIndex) {
-    return contained.wantsCompaction(firstIndex)
+    return contained().wantsCompaction(firstIndex)
         || (firstIndex <= backlogIndex && retention.followers() == 0);
   }
 

@@ -36,6 +36,7 @@ import io.raftwood.raft.queue.CommandCosts;
 import io.raftwood.raft.queue.EntrySink;
 import io.raftwood.raft.queue.LeaderLease;
 import io.raftwood.raft.queue.ProposalQueue;
+import io.raftwood.raft.queue.PurgePacer;
 import io.raftwood.raft.queue.ReadIndexQueue;
 import io.raftwood.raft.queue.ReadTime;
 import io.raftwood.raft.time.TimeKeeper;
@@ -139,7 +140,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
     snapshots = startSnapshots(runtime, settings);
-    housekeeping = new Housekeeping(spec, settings, state, role, clock, snapshots, contained);
+    PurgePacer pacer = new PurgePacer(proposals, state::level, state::purgeable, alarm);
+    housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
     stalled = new StalledReplicators(spec.group(), handle.node(), runtime.background());

@@ -49,6 +49,10 @@ final class ReplicaRole {
     return time;
   }
 
+  ClusterClock clock() {
+    return clock;
+  }
+
   long term() {
     return term;
   }

@@ -80,7 +80,7 @@ final class SplitHousekeeping {
         keepers.propose(
             state.tablet(),
             state.applied().clockMillis(),
-            page -> propose(group, page.routedBy(epoch)));
+            (keeper, page) -> propose(group, page.routedBy(epoch)));
       } catch (TabletClosedException e) {
         // A snapshot is being installed, so this replica leads no longer.
       }

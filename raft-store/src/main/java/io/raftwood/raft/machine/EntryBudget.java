@@ -32,6 +32,7 @@ public final class EntryBudget {
   private long removedRowsLeft = REMOVED_ROWS_MAX;
   private long removedBytesLeft = REMOVED_BYTES_MAX;
   private long expiredFields;
+  private long purgeable;
 
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
@@ -114,6 +115,15 @@ public final class EntryBudget {
     long count = expiredFields;
     expiredFields = 0;
     return count;
+  }
+
+  /** Notes written {@code items} that a purge may have to remove. It changes no outcome. */
+  public void notePurgeable(long items) {
+    purgeable += items;
+  }
+
+  public long purgeable() {
+    return purgeable;
   }
 
   /** Exhausts the budget. */

@@ -1,5 +1,6 @@
 package io.raftwood.raft.machine;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
@@ -21,6 +22,14 @@ public interface Housekeeper {
    * @param clockMillis the leader's cluster clock; the entry's stamp will not be before it
    */
   Optional<Command> next(StorageView view, long clockMillis);
+
+  /**
+   * How many items the command with this {@code result} has purged, if more are due; otherwise 0.
+   * Such a command is repeated in proportion to the {@linkplain EntryBudget#notePurgeable writes}.
+   */
+  default int purgedOfBacklog(Bytes result) {
+    return 0;
+  }
 
   /**
    * Whether its commands are the pages of a walk over the whole group. They follow each other

@@ -43,6 +43,10 @@ final class Proposal {
     return claimed.compareAndSet(false, true);
   }
 
+  boolean isClaimed() {
+    return claimed.get();
+  }
+
   /** The kernel's own commands (barriers) never share an entry. */
   boolean alone() {
     return alone;

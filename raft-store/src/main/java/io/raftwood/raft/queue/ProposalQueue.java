@@ -18,6 +18,7 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,10 @@ public final class ProposalQueue {
           new OverloadedException("the node's proposal byte budget is exhausted"));
     }
     turns.waiting.add(pending);
+    Optional<Reservation> reservation = turns.reservation;
+    if (reservation.isPresent()) {
+      reservation.get().offer(command, pending, turns.waiting);
+    }
     pump();
     return pending.future;
   }
@@ -131,6 +136,16 @@ public final class ProposalQueue {
   /** Takes one {@link #pause} back. */
   public void resume() {
     pauses.decrementAndGet();
+    pump();
+  }
+
+  /** Until {@link #release}, sends only {@code purge}, which is submitted next. */
+  void reserve(Command purge, boolean withCheap) {
+    turns.reservation = Optional.of(new Reservation(purge, withCheap));
+  }
+
+  void release() {
+    turns.reservation = Optional.empty();
     pump();
   }
 
@@ -189,17 +204,10 @@ public final class ProposalQueue {
     while (pauses.get() == 0
         && !large.awaitsMemory()
         && inFlight.get() < settings.entriesInFlightMax()) {
-      Proposal oldest = turns.waiting.peek();
-      boolean idle = inFlight.get() == 0;
-      if (oldest == null || !worthAnEntry(oldest, idle)) {
-        break;
-      }
-      boolean held = large.waits(oldest.bytes());
-      Turns.Turn turn = turns.next(oldest, held, idle);
-      List<Proposal> batch = pack(turn.commands());
-      if (!batch.isEmpty()) {
-        launch(batch, turn.overtakes());
-      } else if (held) {
+      Optional<Reservation> reservation = turns.reservation;
+      if (!(reservation.isPresent()
+          ? launch(pack(reservation.get().waiting()), true)
+          : sendTurn())) {
         break;
       }
     }
@@ -209,7 +217,23 @@ public final class ProposalQueue {
     }
   }
 
-  private void launch(List<Proposal> batch, boolean overtakes) {
+  /** Returns whether another entry may follow now. */
+  private boolean sendTurn() {
+    Proposal oldest = turns.waiting.peek();
+    boolean idle = inFlight.get() == 0;
+    if (oldest == null || !worthAnEntry(oldest, idle)) {
+      return false;
+    }
+    boolean held = large.waits(oldest.bytes());
+    Turns.Turn turn = turns.next(oldest, held, idle);
+    return launch(pack(turn.commands()), turn.overtakes()) || !held;
+  }
+
+  /** Returns whether there was anything to send. */
+  private boolean launch(List<Proposal> batch, boolean overtakes) {
+    if (batch.isEmpty()) {
+      return false;
+    }
     inFlight.incrementAndGet();
     inFlightCommands.addAndGet(batch.size());
     Batch flying = new Batch(batch, overtakes);
@@ -220,6 +244,7 @@ public final class ProposalQueue {
     } else {
       send(flying);
     }
+    return true;
   }
 
   private void announceEmptyFlight() {

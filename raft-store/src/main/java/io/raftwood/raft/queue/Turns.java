@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +31,9 @@ final class Turns {
   private static final int SHARE = 4;
 
   final Queue<Proposal> waiting = new ConcurrentLinkedQueue<>();
+
+  /** Present while turns are suspended for a purge. */
+  volatile Optional<Reservation> reservation = Optional.empty();
 
   private final LongSupplier nanoTime;
   private final AtomicLong shareEndsNanos;
@@ -72,7 +76,7 @@ final class Turns {
 
   /** Whether commands wait for their turn, and not for a quorum. */
   boolean isBacklogged(boolean applying) {
-    return backlog && (applying || shareLasts());
+    return backlog && (applying || shareLasts()) || applying && reservation.isPresent();
   }
 
   private boolean shareLasts() {

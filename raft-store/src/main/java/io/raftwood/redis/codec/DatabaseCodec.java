@@ -19,6 +19,9 @@ public final class DatabaseCodec {
   /** The query for {@link io.raftwood.redis.RedisListing.Sizes} of one group. */
   public static final Bytes SIZES = Bytes.of(RedisFields.FORMAT, 130);
 
+  /** The query for how many milliseconds a group's purge lags in each database. */
+  public static final Bytes PURGE_LAGS = Bytes.of(RedisFields.FORMAT, 106);
+
   private DatabaseCodec() {}
 
   /**

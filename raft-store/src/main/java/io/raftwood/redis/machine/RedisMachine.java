@@ -267,6 +267,9 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public int queryLevel(Bytes query) {
+    if (query.equals(DatabaseCodec.PURGE_LAGS)) {
+      return Feature.PURGE_LAGS.level();
+    }
     if (DatabaseCodec.isWrapped(query) || query.equals(DatabaseCodec.SIZES)) {
       return Math.max(Feature.DATABASES.level(), RedisReadCodec.level(unwrap(query).payload()));
     }
@@ -282,6 +285,9 @@ public final class RedisMachine implements TransactionalMachine {
       return wrapped.get().family() == RECORDS.family()
           ? RECORDS.query(database, inner)
           : read(database, inner);
+    }
+    if (query.equals(DatabaseCodec.PURGE_LAGS)) {
+      return encode(context.level(), DatabaseCommands.purgeLags(context));
     }
     if (query.equals(DatabaseCodec.SIZES)) {
       return encode(context.level(), replyMetered(context, false, false, DatabaseCommands::sizes));

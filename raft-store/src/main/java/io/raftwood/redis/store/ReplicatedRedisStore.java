@@ -97,6 +97,15 @@ public final class ReplicatedRedisStore implements GroupStore {
     if (command instanceof RedisListing listing) {
       return list(listing, options, bytes -> {});
     }
+    return LargeDelete.is(command)
+            && options.bundle().isEmpty()
+            && options.idempotencyKey().isEmpty()
+        ? new LargeDelete(command, options, this::route).run()
+        : route(command, options);
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> route(
+      RedisCommand command, RequestOptions options) {
     RedisCommand plain = InDatabase.unwrap(command);
     if ((plain instanceof RedisWrite || plain instanceof RedisRead)
         && RedisTransaction.keys(plain).size() == 1) {

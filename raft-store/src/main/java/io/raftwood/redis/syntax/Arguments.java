@@ -168,9 +168,12 @@ public final class Arguments {
   /** Refuses more keys than one command may have. */
   public static void requireKeys(int count) {
     if (count > RedisLimits.KEYS_MAX) {
-      throw RedisSyntaxException.of(
-          "a command has at most %d keys, not %d".formatted(RedisLimits.KEYS_MAX, count));
+      throw tooManyKeys(RedisLimits.KEYS_MAX, count);
     }
+  }
+
+  public static RedisSyntaxException tooManyKeys(int most, int count) {
+    return RedisSyntaxException.of("a command has at most %d keys, not %d".formatted(most, count));
   }
 
   /** All arguments that are left, whatever they are. */

@@ -76,6 +76,11 @@ public final class RedisSyntax {
     if (!form.takes(arguments.size())) {
       throw Arguments.wrongNumber(form.name());
     }
+    checkLength(arguments);
+  }
+
+  /** The part of {@link #check} that is the same for all commands. */
+  public static void checkLength(List<Bytes> arguments) {
     long bytes = RedisLimits.callBytes(arguments);
     if (bytes > RedisLimits.CALL_BYTES_MAX) {
       throw RedisSyntaxException.of(

@@ -8,9 +8,15 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.DatabaseCodec;
+import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.watch.EventFeed;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +34,15 @@ import java.util.stream.Stream;
  * Thread-safe; no method blocks.
  */
 public final class Invalidator {
+  /** Up to this lag, the events of the purge invalidate expired keys soon enough. */
+  private static final long PURGE_LAG_MILLIS_MAX = 2000;
+
+  private static final Query PURGE_LAGS = new Query(RedisCommand.FAMILY, DatabaseCodec.PURGE_LAGS);
+
   private final TrackingTable table;
   private final EventFeed events;
   private final KvGroups groups;
+  private final GroupClient client;
   private final Timing timing;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Daemons.named("tracking"));
@@ -51,7 +63,9 @@ public final class Invalidator {
         new Timing(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofMillis(50));
   }
 
-  public Invalidator(TrackingTable table, EventFeed events, KvGroups groups, Timing timing) {
+  public Invalidator(
+      TrackingTable table, EventFeed events, KvGroups groups, GroupClient client, Timing timing) {
+    this.client = client;
     this.table = table;
     this.events = events;
     this.groups = groups;
@@ -117,6 +131,24 @@ public final class Invalidator {
                 linearizable(timing.lagMax(), thread),
                 planned -> catchUp(groups.groups().stream(), planned))
             .thenRun(() -> confirm(now));
+    groups.groups().forEach(this::checkPurge);
+  }
+
+  /** Finding the tracked keys in a backlog would take as long as that is, so all of them go. */
+  private void checkPurge(KvGroups.Group group) {
+    var unused =
+        client
+            .read(group.slots().from(), PURGE_LAGS, linearizable(timing.lagMax(), thread))
+            .thenAccept(
+                reply -> {
+                  List<RedisReply> lags =
+                      ((RedisReply.Array) RedisReplyCodec.decode(reply.value())).replies();
+                  for (int database = 0; database < lags.size(); database++) {
+                    if (((RedisReply.Number) lags.get(database)).number() > PURGE_LAG_MILLIS_MAX) {
+                      table.flushReadersOf(database);
+                    }
+                  }
+                });
   }
 
   private synchronized void confirm(long nanos) {

@@ -1,6 +1,7 @@
 package io.raftwood.redis.tracking;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -46,6 +47,7 @@ public record TrackedStore(
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {
+    node.table().readsIn(tracker, tracksReads ? DatabaseSet.of(0) : DatabaseSet.NONE);
     node.table().requested(tracker, keys, tracksReads);
     return store.getByLease(keys);
   }
@@ -54,7 +56,7 @@ public record TrackedStore(
       List<RedisCommand> commands,
       RequestOptions options,
       Function<RequestOptions, CompletableFuture<T>> send) {
-    commands.forEach(this::register);
+    commands.forEach(command -> register(node.table(), tracker, command, tracksReads));
     if (commands.stream().noneMatch(RedisCommand::writes)) {
       return send.apply(options);
     }
@@ -63,12 +65,24 @@ public record TrackedStore(
         .thenCompose(reply -> afterInvalidations(commands, reply, options.executor()));
   }
 
-  private void register(RedisCommand command) {
+  static void register(
+      TrackingTable table, Tracker tracker, RedisCommand command, boolean tracksReads) {
     boolean watch =
         InDatabase.unwrap(command) instanceof RedisRead.Inspect inspect
             && inspect.trait() == RedisRead.Trait.REVISION;
     boolean reads = command.has(CommandFlag.SCRIPT) || !command.writes() && !watch;
-    node.table().requested(tracker, RedisTransaction.keys(command), tracksReads && reads);
+    if (tracksReads && reads) {
+      table.readsIn(tracker, databasesOf(command));
+    }
+    table.requested(tracker, RedisTransaction.keys(command), tracksReads && reads);
+  }
+
+  /** A script may select any database. */
+  private static DatabaseSet databasesOf(RedisCommand read) {
+    return read.has(CommandFlag.SCRIPT)
+        ? DatabaseSet.ALL
+        : DatabaseSet.of(
+            Footprint.of(read).keys().stream().mapToInt(DatabaseKey::database).toArray());
   }
 
   /** An application expects to read its own write, and so must not find the old value cached. */

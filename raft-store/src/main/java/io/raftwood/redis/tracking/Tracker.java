@@ -28,6 +28,9 @@ public final class Tracker {
   /** The invalidated keys that the client has yet to be sent. */
   Set<Bytes> queue = new LinkedHashSet<>();
 
+  /** The databases in which the client has ever read a tracked key. */
+  DatabaseSet readIn = DatabaseSet.NONE;
+
   long entryBytes;
   long queueBytes;
 

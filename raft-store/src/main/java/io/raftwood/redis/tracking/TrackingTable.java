@@ -68,6 +68,8 @@ public final class TrackingTable {
     BEHIND,
     /** The databases of the client's user have changed. */
     RIGHTS,
+    /** Keys have expired whose purge, and so whose events, are late. */
+    EXPIRY,
     /** There are more invalidations than the client reads, or the node can match. */
     OVERFLOW,
     /** A database was flushed that had too many keys to name them. */
@@ -153,6 +155,11 @@ public final class TrackingTable {
         evict();
       }
     }
+  }
+
+  /** To be called before {@code tracker} reads keys of {@code databases} that it may cache. */
+  synchronized void readsIn(Tracker tracker, DatabaseSet databases) {
+    tracker.readIn = new DatabaseSet(tracker.readIn.bits() | databases.bits());
   }
 
   /** To be called once the replies to all requests are in the client's output. */
@@ -249,6 +256,15 @@ public final class TrackingTable {
   /** Invalidates all that any client may have cached. */
   synchronized void flushAll(FlushReason reason) {
     flushAll(reason, tracker -> true);
+  }
+
+  /** Invalidates all for the clients that may have cached an expired key of {@code database}. */
+  synchronized void flushReadersOf(int database) {
+    flushAll(
+        FlushReason.EXPIRY,
+        tracker ->
+            tracker.databases.contains(database)
+                && (tracker.readIn.contains(database) || !tracker.prefixes.isEmpty()));
   }
 
   private void flushAll(FlushReason reason, Predicate<Tracker> concerned) {

@@ -19,6 +19,7 @@ import io.raftwood.storage.OverlayBatch;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CacheMachineTest {
@@ -134,6 +135,19 @@ class CacheMachineTest {
     assertThat(recount.figures().bytes()).isLessThanOrEqualTo(90_000);
     assertThat(recount.figures().bytes()).isGreaterThan(90_000 - each);
     assertThat(new CacheKeeper(activity, 100_000).next(batch, clock)).isEmpty();
+  }
+
+  @Test
+  void steadyExpiriesDoNotStarveEviction() {
+    apply(new CacheCommand.SetBudget(100_000));
+    put("large", 96_000);
+    apply(new CacheCommand.Put(CacheId.key(Bytes.utf8("k")), Bytes.utf8("v"), 5));
+    CacheKeeper keeper = new CacheKeeper(activity, 100_000);
+    assertThat(
+            Stream.generate(() -> keeper.next(batch, clock + 5000).orElseThrow().payload())
+                .limit(2)
+                .map(CacheCommandCodec::decode))
+        .hasExactlyElementsOfTypes(CacheCommand.Purge.class, CacheCommand.Evict.class);
   }
 
   @Test

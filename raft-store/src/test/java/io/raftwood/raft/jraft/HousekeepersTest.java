@@ -30,26 +30,32 @@ class HousekeepersTest {
   private long nanos;
 
   @Test
-  void oneWhoseCommandWasUndoneBacksOffAndTheNextHasItsTurn() {
+  void oneWhoseCommandWasUndoneBacksOffAndOthersGoOn() {
     Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
     round(keepers, reply(Bytes.EMPTY));
     round(keepers, reply(Committed.UNDONE));
     round(keepers, reply(Bytes.EMPTY));
     nanos += Housekeepers.BACKOFF.toNanos();
     round(keepers, reply(Bytes.EMPTY));
-    assertThat(proposed).containsExactly(FIRST, FIRST, SECOND, FIRST);
+    assertThat(proposed).containsExactly(FIRST, SECOND, FIRST, SECOND, SECOND, FIRST, SECOND);
   }
 
   @Test
-  void oneCommandIsUnderWayAtATimeAndOneThatFailedIsProposedAgain() {
+  void oneThatAlwaysHasWorkStarvesNoOther() {
+    round(keepers(asksFor(FIRST), asksFor(SECOND)), new CompletableFuture<>());
+    assertThat(proposed).containsExactly(FIRST, SECOND);
+  }
+
+  @Test
+  void eachHasOneCommandUnderWayAndOneThatFailedIsProposedAgain() {
     Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
     CompletableFuture<Committed> pending = new CompletableFuture<>();
     round(keepers, pending);
     round(keepers, reply(Bytes.EMPTY));
-    assertThat(proposed).containsExactly(FIRST);
+    assertThat(proposed).containsExactly(FIRST, SECOND, SECOND);
     pending.completeExceptionally(new IllegalStateException("no quorum"));
     round(keepers, reply(Bytes.EMPTY));
-    assertThat(proposed).containsExactly(FIRST, FIRST);
+    assertThat(proposed).containsExactly(FIRST, SECOND, SECOND, FIRST, SECOND);
   }
 
   @Test
@@ -91,7 +97,7 @@ class HousekeepersTest {
         .propose(
             view,
             0,
-            command -> {
+            (keeper, command) -> {
               pooled.complete(command.equals(FIRST) && DiskReads.isPoolThread());
               return reply(Bytes.EMPTY);
             });
@@ -116,9 +122,9 @@ class HousekeepersTest {
     keepers.propose(
         new SortedMapView(),
         0,
-        command -> {
+        (keeper, command) -> {
           proposed.add(command);
-          return reply;
+          return command.equals(FIRST) ? reply : reply(Bytes.EMPTY);
         });
   }
 }

@@ -8,6 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryEvents;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.DatabaseSet;
@@ -21,12 +22,16 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.tracking.TrackingTable.FlushReason;
 import io.raftwood.watch.EventFeed;
 import io.raftwood.watch.NodeChanges;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +112,28 @@ class InvalidatorTest {
   }
 
   @Test
+  void aPurgeThatLagsFlushesTheCachesOfItsDatabaseOnly() {
+    InMemoryRedis redis = new InMemoryRedis();
+    redis.callIn(3, Stream.of("psetex", "a", "1", "v").map(Bytes::utf8).toList());
+    Invalidator node =
+        new Invalidator(
+            table, EventFeed.of(events), shards, redis, new Invalidator.Timing(SOON, LIMIT, LIMIT));
+    Tracker other = table.open(DatabaseSet.ALL, () -> {});
+    Map.of(3, client, 4, other)
+        .forEach(
+            (database, tracker) -> {
+              TrackedStore.register(
+                  table, tracker, InDatabase.of(database, new RedisRead.Get(KEYS.get(0))), true);
+              table.replied(tracker);
+            });
+    redis.pass(3000);
+    assertThat(node.start(LIMIT).join()).isTrue();
+    awaitFlush(FlushReason.EXPIRY);
+    assertThat(table.poll(other).all()).isFalse();
+    table.close(other);
+  }
+
+  @Test
   void eventsAreReadOnlyWhileAClientTracks() {
     InMemoryEvents feed = new InMemoryEvents(Runnable::run);
     start(feed, LIMIT);
@@ -117,7 +144,7 @@ class InvalidatorTest {
 
   private Invalidator start(EventFeed feed, Duration lagMax) {
     Invalidator node =
-        new Invalidator(table, feed, shards, new Invalidator.Timing(SOON, lagMax, LIMIT));
+        new Invalidator(table, feed, shards, shards, new Invalidator.Timing(SOON, lagMax, LIMIT));
     assertThat(node.start(LIMIT).join()).isTrue();
     table.requested(client, KEYS, true);
     table.replied(client);

@@ -111,7 +111,7 @@ public final class RedisService {
 
   private Invalidator invalidator(ByteBudget memory) {
     TrackingTable table = new TrackingTable(MemoryPlan.TRACKED_KEYS.bytes(), memory);
-    return new Invalidator(table, host.events(), groups, Invalidator.Timing.DEFAULT);
+    return new Invalidator(table, host.events(), groups, host.router(), Invalidator.Timing.DEFAULT);
   }
 
   private Runnable follow(BlockingHost.Listener listener) {

@@ -141,7 +141,7 @@ public final class Statistics {
         "instantaneous_input_kbps:" + ProcessUsage.decimal(perSecond(Sample::inputBytes) / 1024),
         "instantaneous_output_kbps:" + ProcessUsage.decimal(perSecond(Sample::outputBytes) / 1024),
         "rejected_connections:" + rejected.sum(),
-        "expired_keys:" + expired.keys().sum(),
+        "expired_keys:" + expired.allKeys(),
         "expired_subkeys:" + expired.fields().sum(),
         "keyspace_hits:" + hits.sum(),
         "keyspace_misses:" + misses.sum(),

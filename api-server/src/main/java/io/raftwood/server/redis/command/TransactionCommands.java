@@ -166,7 +166,7 @@ public final class TransactionCommands {
             case "select" -> call.with(decideSelect(scratch, call));
             case "client" -> TrackingCommands.inTransaction(session, call);
             case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
-            default -> call.in(scratch);
+            default -> call.in(scratch).atomic();
           });
     }
     return resolved;

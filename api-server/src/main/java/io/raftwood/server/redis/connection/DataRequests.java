@@ -179,6 +179,11 @@ final class DataRequests {
    * EXEC}. So each request that may see it also checks the watched keys.
    */
   private void askWatching(ParsedRequest call) {
+    if (call.atomic().refusal().isPresent()) {
+      session.transaction().noteChange();
+      ask(call);
+      return;
+    }
     RedisTransaction looking =
         new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
     CompletableFuture<Replicated<RedisReply>> looked =

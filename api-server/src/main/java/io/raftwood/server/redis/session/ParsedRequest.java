@@ -10,6 +10,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.blocking.BlockingCall;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.store.LargeDelete;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.redis.resp.Request;
@@ -43,7 +44,9 @@ public record ParsedRequest(
     }
     String name = Arguments.lower(request.arguments().get(0));
     try {
-      Optional<RedisCommand> data = CommandTable.parse(name, request.arguments(), database);
+      Optional<RedisCommand> data =
+          LargeDelete.parse(name, request.arguments(), database)
+              .or(() -> CommandTable.parse(name, request.arguments(), database));
       if (data.isPresent()) {
         return new ParsedRequest(
             name, request, begunNanos, database, data, Optional.empty(), Optional.empty());
@@ -169,6 +172,13 @@ public record ParsedRequest(
         : Optional.empty();
   }
 
+  /** This request, or its refusal if it is too large to be a part of a transaction. */
+  public ParsedRequest atomic() {
+    return data.flatMap(LargeDelete::atomicRefusal)
+        .map(error -> refused(name, request, begunNanos, database, error))
+        .orElse(this);
+  }
+
   /** The data command as a part of a transaction, which the replicas run whole. */
   public RedisCommand inTransaction() {
     return lists() ? CommandTable.listingWithin(request.arguments(), database) : data.orElseThrow();
@@ -184,6 +194,7 @@ public record ParsedRequest(
     return lists()
         || blocks()
         || has(CommandFlag.ALL_GROUPS)
+        || data.filter(LargeDelete::is).isPresent()
         || data.filter(RedisCommand::readsManyKeys).isPresent();
   }
 

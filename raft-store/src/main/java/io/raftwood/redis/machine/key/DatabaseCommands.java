@@ -7,6 +7,7 @@ import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.object.Expiries;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisCommand;
@@ -20,6 +21,7 @@ import io.raftwood.redis.machine.command.StoredNames;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Commands that reach more than one database. */
@@ -117,12 +119,23 @@ public final class DatabaseCommands {
     return YES;
   }
 
+  /** The lag of the purge in each database, in milliseconds. */
+  public static RedisReply purgeLags(QueryContext context) {
+    List<RedisReply> lags =
+        new ArrayList<>(Collections.nCopies(KvLimits.DATABASES, new RedisReply.Number(0)));
+    long now = context.clock().nowMillis();
+    for (int database : Databases.used(context.view())) {
+      lags.set(database, new RedisReply.Number(Expiries.lagMillis(database, context.view(), now)));
+    }
+    return new RedisReply.Array(lags);
+  }
+
   /** One group's part of {@link io.raftwood.redis.RedisListing.Sizes}. */
   public static RedisReply sizes(QueryContext context) {
     List<RedisReply> numbers = new ArrayList<>();
     for (int database = 0; database < KvLimits.DATABASES; database++) {
       long size = Databases.size(database, context.view());
-      long expiring = size == 0 ? 0 : Databases.expiring(database, context).orElse(-1);
+      long expiring = size == 0 ? 0 : Expiries.count(database, context);
       numbers.add(new RedisReply.Number(size));
       numbers.add(new RedisReply.Number(expiring));
     }
