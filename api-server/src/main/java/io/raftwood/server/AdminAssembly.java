@@ -6,6 +6,7 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.placement.GuardClient;
+import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -30,6 +31,7 @@ import io.raftwood.server.eviction.LimitMetrics;
 import io.raftwood.server.eviction.LimitRequests;
 import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.history.NodeHistory;
+import io.raftwood.server.history.TopExchange;
 import io.raftwood.server.member.FirstUser;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.ReplicaAudits;
@@ -41,6 +43,7 @@ import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.server.warmup.WarmUpStatus;
+import io.raftwood.top.RequestSampler;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +109,14 @@ record AdminAssembly(
         new NodeHistory(
             controls.node(), node.runtime, node.cluster, node.board, node.replicas, node.registry);
     membership.alsoTick(history::tick);
+    var top =
+        new TopExchange(
+            controls.node(),
+            new RequestSampler(System.nanoTime()),
+            node.cluster::map,
+            node.levels::level,
+            node.runtime.transport());
+    node.runtime.serve(PeerMessageKind.TOP, top);
     GrowthAdmin growth =
         membership.growth(
             router,
@@ -122,7 +133,8 @@ record AdminAssembly(
         controls,
         new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),
         node.cache,
-        history);
+        history,
+        top);
   }
 
   private Supplier<List<HealthCheck>> readiness(WarmUp warmUp) {

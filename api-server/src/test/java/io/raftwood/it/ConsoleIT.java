@@ -172,7 +172,7 @@ class ConsoleIT extends ConsoleOnCluster {
   void tablesAndChartsFitOnAPhone() {
     browser.width(390);
     try {
-      for (String screen : List.of("Overview", "Nodes", "Requests")) {
+      for (String screen : List.of("Overview", "Nodes", "Requests", "Top")) {
         open(screen);
         browser.await(
             "document.title.startsWith('%s') && document.querySelector('.wide td')"

@@ -7,6 +7,7 @@ import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.top.ClusterTop;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,9 @@ public interface ClusterAdmin {
 
   /** The last hour of the metrics of all nodes, oldest first. */
   List<NodeSample> samples();
+
+  /** Who and what causes the requests. */
+  ClusterTop top();
 
   /**
    * The local groups whose records are migrating to the layout of a new feature level, each with

@@ -124,6 +124,8 @@ public enum Feature {
   /** An import can keep or replace whole keys, and counts what it replaces. */
   WHOLE_KEY_IMPORTS(8),
 
+  /** Nodes ask each other for their sampled requests. */
+  TOP_EXCHANGE(8),
   /** Scripts that were loaded, or have run again, outlast those that ran once. */
   KEPT_SCRIPTS(8),
 

@@ -42,6 +42,8 @@ public enum PeerMessageKind {
   SAMPLES(30),
   /** Whether the receiver's clients still use some old passwords. */
   PASSWORD_USE(119),
+  /** The costliest users, databases and keys among the receiver's latest requests. */
+  TOP(123),
   /** The waits of blocked clients for a group's leader, and its wakes. */
   WAITS(20),
   /** What the receiver's wall clock says. */

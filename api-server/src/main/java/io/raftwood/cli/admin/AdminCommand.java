@@ -52,6 +52,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())
         .addSubcommand(new SlowLogCommand())
+        .addSubcommand(new TopCommand(streams))
         .addSubcommand(new UnsafeRecoverCommand(context))
         .addSubcommand(new WaitReadyCommand(context));
   }

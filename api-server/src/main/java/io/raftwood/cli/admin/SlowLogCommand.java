@@ -69,7 +69,17 @@ final class SlowLogCommand implements Callable<Integer> {
   private TextTable table(Map<String, JSONObject> responses) {
     TextTable table =
         new TextTable(
-            "BEGAN", "NODE", "OPERATION", "OUTCOME", "ANSWER", "TOTAL", "CLIENT", "ID", "TARGET");
+            "BEGAN",
+            "NODE",
+            "OPERATION",
+            "OUTCOME",
+            "ANSWER",
+            "TOTAL",
+            "CLIENT",
+            "USER",
+            "DB",
+            "ID",
+            "TARGET");
     responses.entrySet().stream()
         .flatMap(response -> lines(response.getKey(), response.getValue()).stream())
         .sorted(Comparator.comparing((Line line) -> line.request().getString("began")).reversed())
@@ -94,6 +104,8 @@ final class SlowLogCommand implements Callable<Integer> {
         request.getLongValue("answerMillis") + " ms",
         request.getLongValue("totalMillis") + " ms",
         request.getString("client"),
+        request.getOrDefault("user", "-"),
+        request.getOrDefault("database", "-"),
         request.getString("id"),
         PrintableBytes.escaped(request.getString("target")));
   }

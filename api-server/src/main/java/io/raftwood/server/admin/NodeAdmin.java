@@ -37,6 +37,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.TestFault;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.top.ClusterTop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,8 @@ public final class NodeAdmin implements ClusterAdmin {
       NodeControls controls,
       TimeAdmin time,
       CacheAdmin cache,
-      NodeHistory history) {}
+      NodeHistory history,
+      ClusterTop top) {}
 
   /**
    * The node's monitors.
@@ -166,6 +168,11 @@ public final class NodeAdmin implements ClusterAdmin {
   @Override
   public List<NodeSample> samples() {
     return operations.history().samples();
+  }
+
+  @Override
+  public ClusterTop top() {
+    return operations.top();
   }
 
   @Override

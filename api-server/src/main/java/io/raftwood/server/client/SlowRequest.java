@@ -1,5 +1,6 @@
 package io.raftwood.server.client;
 
+import io.raftwood.top.Requester;
 import java.time.Instant;
 
 /**
@@ -10,6 +11,7 @@ import java.time.Instant;
  * @param operation its name in metrics
  * @param target path and query as they came, cut off after {@value #TARGET_LENGTH_MAX} characters
  * @param client address of the other end of the connection
+ * @param from its user and database
  * @param outcome the outcome's token
  * @param replyMillis from {@code began} until the response was known
  * @param totalMillis from {@code began} until the client had read the response
@@ -20,6 +22,7 @@ public record SlowRequest(
     String operation,
     String target,
     String client,
+    Requester from,
     String outcome,
     long replyMillis,
     long totalMillis) {

@@ -1,2 +1,2 @@
-/** The last hour of the cluster's main metrics, which every node keeps in memory. */
+/** What nodes remember and tell each other: an hour of metrics, and a minute of requests. */
 package io.raftwood.server.history;

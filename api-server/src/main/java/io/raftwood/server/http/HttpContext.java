@@ -19,6 +19,7 @@ import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.hustdb.KvHandler;
 import io.raftwood.server.http.hustdb.RecordRequests;
+import io.raftwood.top.RequestSampler;
 import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -43,6 +44,7 @@ record HttpContext(
     AccessControl access,
     CrossSiteGuard crossSite,
     SlowLog slow,
+    RequestSampler sampler,
     AtomicBoolean draining) {
   /** The response to {@code TRACE} and {@code CONNECT}; it lists the allowed methods. */
   private static final Reply NO_TRACE =
@@ -61,6 +63,7 @@ record HttpContext(
         new AccessControl(shared.access()),
         crossSite,
         shared.slow(),
+        shared.sampler(),
         shared.draining());
   }
 

@@ -79,7 +79,7 @@ public final class HttpEndpoint {
    */
   public HttpEndpoint(
       HttpSettings settings, Stores stores, ClusterAdmin admin, PrometheusRegistry registry) {
-    this.shared = SharedContext.of(settings, admin::users, passwords);
+    this.shared = SharedContext.of(settings, admin::users, passwords, admin.top().sampler());
     this.sync = admin.sync();
     OutcomeTable table = OutcomeTable.load(settings.dialect().strict());
     HttpMetrics metrics = new HttpMetrics(registry);
@@ -96,6 +96,7 @@ public final class HttpEndpoint {
             new AccessControl(shared.access()),
             new CrossSiteGuard(settings.access().names()),
             shared.slow(),
+            shared.sampler(),
             shared.draining());
     this.opener = opener(context);
     this.gate =

@@ -21,6 +21,7 @@ import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.StreamedResponse;
+import io.raftwood.top.Subject;
 import io.undertow.server.ExchangeCompletionListener;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpContinue;
@@ -68,6 +69,7 @@ final class OpenRequest
   private final IoContext thread;
   private final RequestId id;
   private final RequestClock clock;
+  private final RequestUsage usage;
   private Phase phase = Phase.CHECKING;
   private Route route = NOT_KNOWN;
   private RawQuery query;
@@ -84,6 +86,7 @@ final class OpenRequest
     this.thread = thread;
     this.id = RequestId.of(exchange.getRequestHeaders());
     this.clock = new RequestClock(context.settings().timeouts());
+    this.usage = new RequestUsage(context, exchange);
     this.memory = new ResponseMemory(context.responses());
     thread.open().add(this);
     exchange.addExchangeCompleteListener(this);
@@ -138,6 +141,7 @@ final class OpenRequest
     if (phase != Phase.CHECKING) {
       return;
     }
+    usage.judged(route, verdict.outcome());
     if (verdict.outcome() != Outcome.OK) {
       route = route.refusing(verdict);
     }
@@ -167,6 +171,7 @@ final class OpenRequest
       return;
     }
     phase = Phase.ASKING;
+    usage.received((long) query.toString().length() + body().length());
     if (reader == null || !refuseIfRevoked()) {
       ask();
     }
@@ -251,7 +256,13 @@ final class OpenRequest
 
   @Override
   public void requireDatabases(DatabaseSet databases) {
+    usage.uses(databases);
     context.access().requireDatabases(databases, exchange);
+  }
+
+  @Override
+  public void uses(Subject.Kind kind, Bytes name) {
+    usage.uses(kind, name);
   }
 
   @Override
@@ -356,6 +367,7 @@ final class OpenRequest
         exchange.getRequestMethod().equals(Methods.HEAD)
             ? 0
             : reply.body().length() + reply.moreBytes();
+    usage.sent(bytes);
     if (phase == Phase.ASKING && route.family().readsOnly()) {
       return memory.take(bytes);
     }
@@ -436,9 +448,16 @@ final class OpenRequest
     if (reader != null) {
       reader.release();
     }
+    long now = System.nanoTime();
     // The time that a request is held at the client's wish does not count as latency.
-    long endNanos = held == null ? System.nanoTime() : held.sinceNanos();
-    clock.record(context, exchange, id, route.operation(), outcome, endNanos);
+    long nanos = clock.sinceStart(held == null ? now : held.sinceNanos());
+    context.metrics().responded(route.operation(), outcome, nanos);
+    usage.ended(route, nanos, now);
+    if (context.slow().isSlow(nanos)) {
+      context
+          .slow()
+          .add(clock.slow(exchange, id, route.operation(), usage.requester(route), outcome, nanos));
+    }
     if (held != null) {
       held.finish();
     }

@@ -6,6 +6,7 @@ import io.raftwood.server.client.SlowRequest;
 import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
+import io.raftwood.top.Requester;
 import io.undertow.server.HttpServerExchange;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The timing of one request: its timeouts, and its entry in the metrics and the slow log. */
+/** The timing of one request: its timeouts, and its entry in the slow log. */
 final class RequestClock {
   /** The store replies by the deadline; this much later the request ends without it. */
   private static final long STORE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -65,32 +66,30 @@ final class RequestClock {
     return nanos > limit.toNanos();
   }
 
-  /** Counts the request as ended at {@code endNanos}, and logs it if it was slow. */
-  void record(
-      HttpContext context,
+  long sinceStart(long now) {
+    return now - startNanos;
+  }
+
+  /** The slow log's entry for the request, which took {@code nanos}. */
+  SlowRequest slow(
       HttpServerExchange exchange,
       RequestId id,
       String operation,
+      Requester from,
       Outcome outcome,
-      long endNanos) {
-    long nanos = endNanos - startNanos;
-    context.metrics().responded(operation, outcome, nanos);
-    if (!context.slow().isSlow(nanos)) {
-      return;
-    }
+      long nanos) {
     // A closed connection has no address, and a client may have left before the response.
     InetSocketAddress client = exchange.getSourceAddress();
     long untilResponse = responseNanos == 0 ? nanos : responseNanos - startNanos;
-    SlowRequest slow =
-        new SlowRequest(
-            id.text(),
-            Instant.now().minusNanos(nanos).truncatedTo(ChronoUnit.MILLIS),
-            operation,
-            RequestHead.conduit(exchange).target(),
-            client == null ? "" : client.getHostString(),
-            outcome.token(),
-            TimeUnit.NANOSECONDS.toMillis(untilResponse),
-            TimeUnit.NANOSECONDS.toMillis(nanos));
-    context.slow().add(slow);
+    return new SlowRequest(
+        id.text(),
+        Instant.now().minusNanos(nanos).truncatedTo(ChronoUnit.MILLIS),
+        operation,
+        RequestHead.conduit(exchange).target(),
+        client == null ? "" : client.getHostString(),
+        from,
+        outcome.token(),
+        TimeUnit.NANOSECONDS.toMillis(untilResponse),
+        TimeUnit.NANOSECONDS.toMillis(nanos));
   }
 }

@@ -53,6 +53,8 @@ import io.raftwood.server.http.hustdb.SetHandler;
 import io.raftwood.server.http.hustdb.SortedSetHandler;
 import io.raftwood.server.http.hustdb.SyncHandler;
 import io.raftwood.server.http.redis.RedisKeysHandler;
+import io.raftwood.server.http.top.SizeScans;
+import io.raftwood.server.http.top.TopHandler;
 import io.raftwood.server.http.tree.TreeExtensionHandler;
 import io.raftwood.server.http.tree.TreeHandler;
 import io.raftwood.server.http.tree.TreeLoadHandler;
@@ -151,6 +153,11 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new RestoreHandler(stores.backups().restores(), admin, longReads).routes(),
         new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes(),
         new SlowLogHandler(admin.controls(), shared.slow()).routes(),
+        new TopHandler(
+                admin.top(),
+                new SizeScans(stores.redis(), stores.bundles(), shared.budget()),
+                longReads)
+            .routes(),
         new SlotTableHandler(admin, shared.settings()).routes(),
         new UserHandler(admin, passwords, access, shared.access().check().oldPasswords()).routes(),
         new WhoAmIHandler(shared.access()).routes());

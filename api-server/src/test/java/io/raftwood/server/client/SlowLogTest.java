@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.raftwood.top.Requester;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +77,15 @@ class SlowLogTest {
   }
 
   private static SlowRequest request(String id, String target) {
-    return new SlowRequest(id, Instant.EPOCH, "get", target, "10.0.0.9", "ok", 200, 300);
+    return new SlowRequest(
+        id,
+        Instant.EPOCH,
+        "get",
+        target,
+        "10.0.0.9",
+        new Requester("hustdb", "", 0),
+        "ok",
+        200,
+        300);
   }
 }

@@ -31,6 +31,7 @@ import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.top.ClusterTop;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
 
 /** A cluster of two nodes on paper. */
 final class FakeAdmin implements ClusterAdmin {
+  private final ClusterTop top = new FakeTop();
   private final FakeControls controls = new FakeControls();
   private volatile boolean ready = true;
   private volatile boolean joined = true;
@@ -57,6 +59,11 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile NodeChangeResult response = NodeChangeResult.made(7, List.of());
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private final List<NodeSample> samples = new CopyOnWriteArrayList<>();
+
+  @Override
+  public ClusterTop top() {
+    return top;
+  }
 
   /** Tests add to it. */
   @Override

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Nothing travels in it: the stores in memory answer at once. */
-final class FakeBundle implements Bundle {
+public final class FakeBundle implements Bundle {
   final AtomicInteger sent = new AtomicInteger();
   volatile Optional<String> split = Optional.empty();
 

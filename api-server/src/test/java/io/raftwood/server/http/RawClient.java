@@ -35,11 +35,11 @@ public final class RawClient implements AutoCloseable {
 
   /** An answer; header names in lower case. */
   public record Response(int status, String reason, Map<String, String> headers, byte[] body) {
-    String header(String name) {
+    public String header(String name) {
       return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
     }
 
-    String text() {
+    public String text() {
       return new String(body, StandardCharsets.ISO_8859_1);
     }
   }

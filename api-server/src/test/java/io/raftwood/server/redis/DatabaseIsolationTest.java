@@ -282,6 +282,20 @@ class DatabaseIsolationTest {
   }
 
   @Test
+  void onlyAnAdminSeesHotAndLargeKeys() throws IOException {
+    exchange("AUTH root p\r\nSELECT 2\r\nGET " + SECRET + "\r\n");
+    String admin = "Authorization: " + CredentialCheckTest.basic("root:p");
+    assertThat(server.http.ask("GET", "/admin/top?seconds=60", admin).text()).contains(SECRET);
+
+    for (DatabaseSet databases : List.of(DatabaseSet.of(1), DatabaseSet.ALL)) {
+      server.http.confine("shop", databases);
+      assertThat(ask("GET", "/admin/top", "").status()).isEqualTo(403);
+      assertThat(ask("POST", "/admin/sizes?job=1&db=1", "").status()).isEqualTo(403);
+    }
+    assertThat(ask("GET", "/metrics", "").text()).doesNotContain(SECRET);
+  }
+
+  @Test
   void noEndpointIsReachedFromABatchOrTransaction() throws IOException {
     Set<String> forbidden = new TreeSet<>();
     for (Route route : server.http.routes()) {

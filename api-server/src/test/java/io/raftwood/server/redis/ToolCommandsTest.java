@@ -164,7 +164,8 @@ class ToolCommandsTest {
     List<Bytes> arguments = Stream.of(request.split(" ")).map(Bytes::utf8).toList();
     long arrival = System.nanoTime() - TimeUnit.MINUTES.toNanos(minutes);
     Request read = new Request(arguments, Optional.empty(), 0, 0);
-    context.replied(session, ParsedRequest.of(read, context.commands(), arrival, 0), "ok");
+    context.replied(
+        session, ParsedRequest.of(read, context.commands(), arrival, 0), "ok", System.nanoTime());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.raftwood.server.client.access.CredentialCheck;
 import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.top.RequestSampler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -35,6 +36,7 @@ public record SharedContext(
     ByteBudget budget,
     ByteBudget replies,
     SlowLog slow,
+    RequestSampler sampler,
     LongReads longReads,
     AtomicBoolean leaving,
     AtomicBoolean draining) {
@@ -42,7 +44,10 @@ public record SharedContext(
 
   /** A context with budgets that follow from the heap and {@code settings}. */
   public static SharedContext of(
-      HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
+      HttpSettings settings,
+      Supplier<Users> users,
+      PasswordWork passwords,
+      RequestSampler sampler) {
     AccessSettings access = settings.access();
     CredentialCheck credentials = new CredentialCheck(users, passwords, access.iterations());
     ByteBudget account = new ByteBudget(MemoryPlan.CLIENT_MEMORY.bytes());
@@ -53,6 +58,7 @@ public record SharedContext(
         account.part(settings.limits().bytesInFlightMax()),
         account.part(settings.limits().bytesInFlightMax()),
         new SlowLog(settings.slow(), System::nanoTime),
+        sampler,
         new LongReads(),
         new AtomicBoolean(),
         new AtomicBoolean());
@@ -68,6 +74,7 @@ public record SharedContext(
         account.part(budget.limit()),
         account.part(replies.limit()),
         new SlowLog(NEVER_SLOW, System::nanoTime),
+        new RequestSampler(System.nanoTime()),
         longReads,
         new AtomicBoolean(),
         new AtomicBoolean());

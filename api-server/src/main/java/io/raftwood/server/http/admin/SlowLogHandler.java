@@ -10,6 +10,7 @@ import io.raftwood.server.client.SlowRequest;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.top.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,12 @@ public final class SlowLogHandler {
     fields.put("operation", request.operation());
     fields.put("target", request.target());
     fields.put("client", request.client());
+    if (!request.from().user().isEmpty()) {
+      fields.put("user", request.from().user());
+    }
+    if (request.from().database() != Subject.NO_DATABASE) {
+      fields.put("database", request.from().database());
+    }
     fields.put("outcome", request.outcome());
     fields.put("answerMillis", request.replyMillis());
     fields.put("totalMillis", request.totalMillis());

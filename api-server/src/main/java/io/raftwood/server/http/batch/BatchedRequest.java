@@ -11,6 +11,7 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
+import io.raftwood.top.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,11 @@ final class BatchedRequest implements ApiExchange {
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
     return batch.verdict(access);
+  }
+
+  @Override
+  public void uses(Subject.Kind kind, Bytes name) {
+    batch.uses(kind, name);
   }
 
   @Override

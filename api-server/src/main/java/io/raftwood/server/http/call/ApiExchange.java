@@ -7,6 +7,7 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Reservation;
+import io.raftwood.top.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,9 @@ public interface ApiExchange {
   default void requireDatabases(DatabaseSet databases) {
     throw new IllegalStateException("a call within another one is in database 0");
   }
+
+  /** Names the key, table or tree of this call, for {@code admin top}. */
+  void uses(Subject.Kind kind, Bytes name);
 
   /** Sends the response. Only the first call counts. */
   void respond(Reply reply);

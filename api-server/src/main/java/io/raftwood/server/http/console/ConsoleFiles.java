@@ -48,9 +48,11 @@ public final class ConsoleFiles {
           "record.js",
           "redis.js",
           "screen.js",
+          "sizes.js",
           "slow.js",
           "tables.js",
           "time.js",
+          "top.js",
           "trees.js",
           "types.js");
 

@@ -98,11 +98,11 @@ public final class CacheHandler {
 
   private CacheId field(ApiExchange call) {
     Bytes table = requests.table(call);
-    return CacheId.field(table, requests.key(call));
+    return CacheId.field(table, requests.field(call));
   }
 
   private CacheId readField(ApiExchange call) {
     Bytes table = requests.readTable(call);
-    return CacheId.field(table, requests.key(call));
+    return CacheId.field(table, requests.field(call));
   }
 }

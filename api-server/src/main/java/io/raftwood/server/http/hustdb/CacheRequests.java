@@ -14,6 +14,7 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
+import io.raftwood.top.Subject;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -35,19 +36,29 @@ public final class CacheRequests {
     this.parameters = new RequestParameters(dialect);
   }
 
-  /** {@code key}: a key, or a field of a hash. */
+  /** {@code key}: a key. */
   Bytes key(ApiExchange call) {
+    return used(call, field(call));
+  }
+
+  private static Bytes used(ApiExchange call, Bytes name) {
+    call.uses(Subject.Kind.CACHE, name);
+    return name;
+  }
+
+  /** {@code key}: a field of a hash. */
+  Bytes field(ApiExchange call) {
     return parameters.required(call.query(), "key", CacheLimits.NAME_BYTES_MAX);
   }
 
   /** {@code tb} of a write: any bytes, not decoded. */
   Bytes table(ApiExchange call) {
-    return PercentCode.raw(text(call, "tb"));
+    return used(call, PercentCode.raw(text(call, "tb")));
   }
 
   /** {@code tb} of a read: strict mode allows only the characters of ordinary table names. */
   Bytes readTable(ApiExchange call) {
-    return dialect.strict() ? parameters.table(call.query()) : table(call);
+    return dialect.strict() ? used(call, parameters.table(call.query())) : table(call);
   }
 
   /** The value: the body, else {@code val}. */

@@ -32,8 +32,7 @@ public final class CompareHandler {
 
   public List<Route> routes() {
     return List.of(
-        Route.any(
-            "get2", OutcomeGroup.COMPARE, call -> compare(call, RecordId.key(requests.key(call)))),
+        Route.any("get2", OutcomeGroup.COMPARE, call -> compare(call, requests.keyId(call))),
         Route.any(
             "hget2",
             OutcomeGroup.COMPARE,

@@ -47,6 +47,6 @@ public final class KvHandler {
   }
 
   private RecordId id(ApiExchange call) {
-    return RecordId.key(requests.key(call));
+    return requests.keyId(call);
   }
 }

@@ -20,6 +20,7 @@ import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
+import io.raftwood.top.Subject;
 import java.util.Optional;
 
 /**
@@ -58,9 +59,18 @@ public final class RecordRequests {
     return parameters.required(call.query(), "key", keyBytesMax);
   }
 
+  /** The plain key in {@code key}. */
+  RecordId keyId(ApiExchange call) {
+    Bytes key = key(call);
+    call.uses(Subject.Kind.KEY, key);
+    return RecordId.key(key);
+  }
+
   /** {@code tb}. */
   Bytes table(ApiExchange call) {
-    return parameters.table(call.query());
+    Bytes table = parameters.table(call.query());
+    call.uses(Subject.Kind.TABLE, table);
+    return table;
   }
 
   /** The value: the body, else {@code val}. */

@@ -9,6 +9,7 @@ import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.PercentCode;
+import io.raftwood.top.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +70,11 @@ final class TreeForm {
 
   /** The form in the body of {@code call}, or in its line of a batch. */
   static TreeForm of(ApiExchange call) {
-    return call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
+    TreeForm form = call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
+    Optional.ofNullable(form.values.get("tree_id"))
+        .flatMap(Supplier::get)
+        .ifPresent(tree -> call.uses(Subject.Kind.TREE, tree));
+    return form;
   }
 
   /** Parses {@code text}, which has one character for each byte. */

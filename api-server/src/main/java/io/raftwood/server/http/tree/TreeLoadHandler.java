@@ -16,6 +16,7 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.top.Subject;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -44,6 +45,7 @@ public final class TreeLoadHandler {
 
   private void load(ApiExchange call) {
     TreeId tree = TreeRequests.tree(TreeForm.of(call.query().toString()));
+    call.uses(Subject.Kind.TREE, tree.name());
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }

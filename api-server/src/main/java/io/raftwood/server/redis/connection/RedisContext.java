@@ -51,8 +51,8 @@ public record RedisContext(
   }
 
   /** Records the reply to {@code call} in the metrics and the slow log. */
-  public void replied(Session session, ParsedRequest call, String outcome) {
-    long nanos = System.nanoTime() - call.begunNanos();
+  public void replied(Session session, ParsedRequest call, String outcome, long now) {
+    long nanos = now - call.begunNanos();
     metrics.replied(call.name(), outcome, nanos);
     if (shared.slow().isSlow(nanos)) {
       shared.slow().add(slow(session, call, outcome, nanos));
@@ -73,6 +73,7 @@ public record RedisContext(
         "redis-" + call.name(),
         target(call),
         session.client().getHostString(),
+        ConnectionUsage.requester(session),
         outcome,
         millis,
         millis);

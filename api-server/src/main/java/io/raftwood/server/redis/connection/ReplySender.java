@@ -21,7 +21,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Writes the replies of one connection, and does the accounting that ends each request. */
 record ReplySender(
-    RedisContext context, Session session, ReplyWriter out, BlockingRequests blocking) {
+    RedisContext context,
+    Session session,
+    ReplyWriter out,
+    BlockingRequests blocking,
+    ConnectionUsage usage) {
   void send(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> reply) {
     Optional<Throwable> failure = failure(reply);
     if (failure.isPresent()) {
@@ -41,17 +45,18 @@ record ReplySender(
     } else if (failure.isPresent()) {
       calls.forEach(call -> fail(call, failure.get()));
     } else {
+      long before = out.length();
       reply.join().writeTo(outFor(calls.get(0)));
       // A HELLO takes effect even if its reply is dropped.
       out.use(session.protocol());
-      calls.forEach(call -> finish(call, Outcome.OK.token()));
+      long each = (out.length() - before) / calls.size();
+      calls.forEach(call -> finish(call, Outcome.OK.token(), each));
     }
   }
 
   void fail(ParsedRequest call, Throwable failure) {
     Failure known = Failure.of(failure);
-    outFor(call).reply(Failures.error(known));
-    finish(call, known.outcome().token());
+    finish(call, known.outcome().token(), write(call, Failures.error(known)));
     if (isUnheard()) {
       // Each further write could wait for its timeout, and take effect long after its client left.
       session.end();
@@ -67,17 +72,23 @@ record ReplySender(
     session.memory().work().release();
     RedisReply said =
         call.writes() ? reply : OutputBufferAccount.admitted(reply, context.shared().replies());
-    outFor(call).reply(said);
+    long bytes = write(call, said);
     if (call.data().isPresent()) {
       context.metrics().statistics().lookedUp(call.data().get(), said);
     }
-    finish(call, Failures.outcome(said));
+    finish(call, Failures.outcome(said), bytes);
+  }
+
+  /** Returns the bytes that the client gets. */
+  private long write(ParsedRequest call, RedisReply reply) {
+    long before = out.length();
+    outFor(call).reply(reply);
+    return out.length() - before;
   }
 
   /** Confirms {@code call}, whose memory a transaction has taken over. */
   void queued(ParsedRequest call) {
-    outFor(call).status("QUEUED");
-    count(call, Outcome.OK.token());
+    count(call, Outcome.OK.token(), write(call, new RedisReply.Status("QUEUED")));
   }
 
   /** The connection's output, or one that is dropped. Subscriptions are always confirmed. */
@@ -90,16 +101,19 @@ record ReplySender(
   }
 
   /** Releases the memory of {@code call}, whose reply has been written, and counts it. */
-  private void finish(ParsedRequest call, String outcome) {
+  private void finish(ParsedRequest call, String outcome, long replyBytes) {
     session.memory().release(call.request().granted());
     session.memory().work().release();
     session.transaction().settle();
     session.tracking().replied(call);
-    count(call, outcome);
+    count(call, outcome, replyBytes);
   }
 
-  private void count(ParsedRequest call, String outcome) {
+  private void count(ParsedRequest call, String outcome, long replyBytes) {
     session.replyIn(session.replyMode().next());
-    context.replied(session, blocking.withoutWait(call), outcome);
+    ParsedRequest timed = blocking.withoutWait(call);
+    long now = System.nanoTime();
+    context.replied(session, timed, outcome, now);
+    usage.replied(timed, replyBytes, now);
   }
 }

@@ -56,7 +56,13 @@ public final class RequestQueue {
     this.result = new PendingResult(session.executor(), goOn, session::end);
     session.subscriptions().onMessage(goOn);
     this.blocking = new BlockingRequests(context, session, out);
-    this.sender = new ReplySender(context, session, out, blocking);
+    this.sender =
+        new ReplySender(
+            context,
+            session,
+            out,
+            blocking,
+            new ConnectionUsage(context.shared().sampler(), session));
     this.data = new DataRequests(waiting, result, sender);
     this.subscriptions = new SubscriptionRequests(waiting, result, sender);
   }

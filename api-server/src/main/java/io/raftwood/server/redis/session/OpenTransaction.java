@@ -36,7 +36,6 @@ public final class OpenTransaction {
   /** How many {@code WATCH} calls have begun and not succeeded. */
   private int failedWatches;
 
-  /** The database of the last queued {@code SELECT}. */
   private Optional<Integer> selected = Optional.empty();
 
   /** The size of the requests and keys in the log. */
@@ -63,6 +62,11 @@ public final class OpenTransaction {
   /** Whether {@code MULTI} was called, and nothing yet that ends it. */
   public boolean isOpen() {
     return open;
+  }
+
+  /** The database of the last queued {@code SELECT}. */
+  public Optional<Integer> selected() {
+    return selected;
   }
 
   /** The number of queued requests. */

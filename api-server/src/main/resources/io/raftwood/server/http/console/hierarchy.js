@@ -1,6 +1,6 @@
 import { json, Refusal } from './api.js';
 import { clipped } from './bytes.js';
-import { el, failure, fill } from './dom.js';
+import { button, el, failure, fill } from './dom.js';
 import { describe, sizeOf, TYPES } from './redis.js';
 import { more } from './tables.js';
 import { duration } from './time.js';
@@ -22,6 +22,7 @@ const STEP = 100;
  * @property {boolean} unfolded whether all folders are
  * @property {string} [key] the chosen one: what leads to it is unfolded
  * @property {(name: string) => unknown} open
+ * @property {(prefix: string) => unknown} [measure] shows the sizes in a folder
  * @property {AbortSignal} signal
  */
 
@@ -162,5 +163,5 @@ function entry(at, name, facts) {
     el('summary', {}, text),
     below,
   );
-  return el('li', {}, folder);
+  return el('li', { class: 'folder' }, folder, at.measure && button('Sizes', () => at.measure?.(name)));
 }

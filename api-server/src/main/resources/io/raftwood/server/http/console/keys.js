@@ -6,6 +6,7 @@ import { KEY_READ, ObjectView } from './object.js';
 import { NAMES_CHANGED, record } from './record.js';
 import { describe, redis, TYPES } from './redis.js';
 import { address, place } from './screen.js';
+import { sizes } from './sizes.js';
 
 /** A scan pauses after it has found so many names, and looks at as many in one step. */
 const FOUND = 10_000;
@@ -49,17 +50,23 @@ export function keys(screen) {
     history.replaceState(null, '', address('keys', { ...screen.params, key: name }));
     return show(detail, name, { db, signal: leave() }, made);
   };
+  const deselect = () => {
+    tree.querySelector('[aria-current]')?.removeAttribute('aria-current');
+    return leave();
+  };
+  const measure = session.roles.includes('admin')
+    ? (/** @type {string} */ folder) => sizes(detail, { db, prefix: folder, separator: by }, deselect())
+    : undefined;
   const form = searchForm(filter, by, screen.signal);
   const list = () => {
     const parent = el('div');
     fill(tree, parent);
-    void search(parent, filter, { by, open, signal: screen.signal });
+    void search(parent, filter, { by, open, measure, signal: screen.signal });
     void countDatabases(form, { db, signal: screen.signal });
   };
   if (mayChange('write')) {
     const begin = () => {
-      leave();
-      tree.querySelector('[aria-current]')?.removeAttribute('aria-current');
+      deselect();
       create(detail, prefix, open);
     };
     form.append(button('New key', begin));
@@ -216,7 +223,7 @@ async function scan(filter, cursor, signal) {
  *
  * @param {HTMLElement} root
  * @param {Filter} filter
- * @param {{by: string, open: (name: string) => unknown, signal: AbortSignal}} how
+ * @param {{by: string, open: (name: string) => unknown, measure?: (prefix: string) => unknown, signal: AbortSignal}} how
  * @param {string[]} names those that were found before `cursor`
  */
 async function search(root, filter, how, names = [], cursor = '') {

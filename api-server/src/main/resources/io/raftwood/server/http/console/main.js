@@ -21,6 +21,8 @@ const SCREENS = [
   { name: 'command', title: 'Commands', role: 'read', show: onDemand(async () => (await import('./command.js')).command) },
   { name: 'changes', title: 'Watch', role: 'read', show: onDemand(async () => (await import('./changes.js')).changes) },
   { name: 'requests', title: 'Requests', role: '', show: slow },
+  { name: 'top', title: 'Top', role: 'admin', show: onDemand(async () => (await import('./top.js')).top) },
+  { name: 'sizes', title: 'Sizes', role: 'admin', show: onDemand(async () => (await import('./sizes.js')).space) },
   { name: 'users', title: 'Users', role: 'admin', show: people },
 ];
 

@@ -99,16 +99,18 @@ function latencies(now, before, seconds) {
 }
 
 /**
- * @param {{thresholdMillis: number, requests: {began: string, operation: string, target: string, client: string, outcome: string, totalMillis: number}[]}} log
+ * @param {{thresholdMillis: number, requests: {began: string, operation: string, target: string, client: string, user?: string, database?: number, outcome: string, totalMillis: number}[]}} log
  */
 function slowlog({ thresholdMillis, requests }) {
-  const rows = requests.map(({ began, operation, target, client, outcome, totalMillis }) => [
+  const rows = requests.map(({ began, operation, target, client, user, database, outcome, totalMillis }) => [
     new Date(began).toLocaleString(),
     `${totalMillis} ms`,
     operation,
     session.hidden ? '•••' : el('span', { class: 'text' }, target),
     outcome,
     client,
+    user,
+    database,
   ]);
-  return table(['Started', 'Duration', 'Operation', 'Request', 'Outcome', 'Client'], rows, `None took ${thresholdMillis} ms or longer.`);
+  return table(['Started', 'Duration', 'Operation', 'Request', 'Outcome', 'Client', 'User', 'Database'], rows, `None took ${thresholdMillis} ms or longer.`);
 }

@@ -1,0 +1,90 @@
+package io.raftwood.server.http;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.call.Access;
+import io.raftwood.server.http.call.Route;
+import io.raftwood.top.Cost;
+import io.raftwood.top.Requester;
+import io.raftwood.top.Subject;
+import io.undertow.server.HttpServerExchange;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** What one request has used, and for whom: for the sampler and the slow log. */
+final class RequestUsage {
+  private final HttpContext context;
+  private final HttpServerExchange exchange;
+  private boolean identified;
+  private int database;
+  private long bytesIn;
+  private long bytesOut;
+  private int keys;
+  private Subject key;
+
+  RequestUsage(HttpContext context, HttpServerExchange exchange) {
+    this.context = context;
+    this.exchange = exchange;
+  }
+
+  /** A name that nobody has checked may be another user's, or a misplaced password. */
+  void judged(Route route, Outcome verdict) {
+    identified =
+        route.access() != Access.FREE && (verdict == Outcome.OK || verdict == Outcome.FORBIDDEN);
+  }
+
+  void uses(DatabaseSet databases) {
+    List<Integer> numbers = databases.numbers();
+    database = numbers.size() == 1 ? numbers.get(0) : Subject.NO_DATABASE;
+  }
+
+  /** Keeps one of a batch's keys, each with the same probability. */
+  void uses(Subject.Kind kind, Bytes name) {
+    keys++;
+    if (keys == 1 || ThreadLocalRandom.current().nextInt(keys) == 0) {
+      key = new Subject(kind, 0, name);
+    }
+  }
+
+  void received(long bytes) {
+    bytesIn = bytes;
+  }
+
+  void sent(long bytes) {
+    bytesOut = bytes;
+  }
+
+  /** The request has taken {@code nanos}, and ended at {@code now}. */
+  void ended(Route route, long nanos, long now) {
+    long weight = context.sampler().draw(now, bytesIn + bytesOut, nanos);
+    if (weight > 0 && !carriesRedis(route)) {
+      context
+          .sampler()
+          .add(
+              now,
+              requester(route),
+              Optional.ofNullable(key),
+              Cost.weighted(weight, bytesIn, bytesOut, nanos));
+    }
+  }
+
+  /** Those commands are counted one by one, each in its database. */
+  private static boolean carriesRedis(Route route) {
+    return route.operation().equals("redis");
+  }
+
+  Requester requester(Route route) {
+    String user = identified ? context.access().user(exchange).orElse("") : "";
+    if (route.operation().startsWith("redis")) {
+      return new Requester("redis", user, carriesRedis(route) ? Subject.NO_DATABASE : database);
+    }
+    return switch (route.family()) {
+      case ADMIN, CONSOLE, INFO, NONE, SERVICE, SYNC, TABLE ->
+          new Requester("admin", user, Subject.NO_DATABASE);
+      case TREE, TREE_READ -> new Requester("dt", user, 0);
+      default -> new Requester("hustdb", user, database);
+    };
+  }
+}
