@@ -210,6 +210,7 @@ class BackupSaveTest {
       case "hold" ->
           views.stream().collect(Collectors.toMap(view -> view.get("group"), view -> revision));
       case "open" -> views;
+      case "databases" -> Map.of("databases", List.of());
       case "begin" -> views.get(Integer.parseInt(query.replace("group=data-", "")));
       default -> List.of();
     };
