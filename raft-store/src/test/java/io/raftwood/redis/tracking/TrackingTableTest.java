@@ -50,6 +50,15 @@ class TrackingTableTest {
   }
 
   @Test
+  void aFlushMarkerReachesOnlyTheUsersOfItsDatabase() {
+    Tracker confined = table.open(DatabaseSet.of(1), () -> {});
+    List.of(client, confined).forEach(tracker -> read(tracker, "k"));
+    table.changed(List.of(event("", EventName.FLUSHED, 0)));
+    assertThat(table.poll(client).all()).isTrue();
+    assertThat(told(confined)).isEmpty();
+  }
+
+  @Test
   void aFullTableEvictsTheOldestKeyOfTheLargestClient() {
     Tracker modest = open();
     read(modest, "mine");
