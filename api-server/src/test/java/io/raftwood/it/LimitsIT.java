@@ -99,11 +99,14 @@ class LimitsIT {
             outcome -> outcome.equals(Probe.OK) || LaunchedCluster.BUSY.matcher(outcome).find());
   }
 
-  /** The whole run has the settings and the compiler of production, unless the machine is busy. */
+  /**
+   * A run of chosen limits has the settings and the compiler of production, unless the machine is
+   * busy.
+   */
   private ClusterSpec spec() {
     int patience = TestSettings.number("patience", 1);
     ClusterSpec spec =
-        chosen.equals("all") && patience == 1
+        !TestSettings.text("limits", "").isEmpty() && patience == 1
             ? new ClusterSpec(nodes, 1, Map.of(), Map.of(), true)
             : ClusterSpec.calm()
                 .withNodes(nodes)

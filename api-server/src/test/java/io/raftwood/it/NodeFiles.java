@@ -1,5 +1,6 @@
 package io.raftwood.it;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -118,6 +119,17 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The size of the data directory, with each hard link counted. */
+  long dataBytes() {
+    return bytes(data().toFile());
+  }
+
+  /** A file that is deleted meanwhile counts as empty. */
+  private static long bytes(File file) {
+    File[] children = file.listFiles();
+    return children == null ? file.length() : Stream.of(children).mapToLong(NodeFiles::bytes).sum();
   }
 
   /** Deletes the data directory. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +59,7 @@ class SteadyExpiryIT {
         clients.add(i, number -> write(number, clients));
       }
       while (samples.size() < SECONDS) {
-        sample(cluster.node(0).data().toFile());
+        sample(cluster.node(0));
         clients.rethrowFailure();
       }
       clients.stop(LIMIT);
@@ -102,12 +100,12 @@ class SteadyExpiryIT {
     }
   }
 
-  private void sample(File data) throws IOException {
+  private void sample(NodeFiles node) throws IOException {
     Await.pause(TimeUnit.SECONDS.toNanos(1));
     try (RespClient client = new RespClient(port)) {
       client.ask("SELECT", "1");
       long keys = Long.parseLong(client.ask("DBSIZE").substring(1).strip());
-      Sample sample = new Sample(written.get(), keys, bytes(data) >> 20);
+      Sample sample = new Sample(written.get(), keys, node.dataBytes() >> 20);
       samples.add(sample);
       if (samples.size() % Math.max(1, SECONDS / 20) == 0) {
         TestSettings.say(NAME, samples.size() + " s: " + sample);
@@ -137,14 +135,6 @@ class SteadyExpiryIT {
         .mapToObj(third -> samples.subList(third * SECONDS / 3, (third + 1) * SECONDS / 3))
         .map(part -> part.stream().mapToLong(figure).max().orElseThrow())
         .toList();
-  }
-
-  /** A file that is deleted meanwhile counts as empty. */
-  private static long bytes(File file) {
-    File[] children = file.listFiles();
-    return children == null
-        ? file.length()
-        : Stream.of(children).mapToLong(SteadyExpiryIT::bytes).sum();
   }
 
   /** The value for database 1; -1 if there is none. */

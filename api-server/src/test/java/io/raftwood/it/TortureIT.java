@@ -231,6 +231,20 @@ class TortureIT {
         .contains("FAILED pipelines: reads in order", "took effect before an earlier one");
   }
 
+  /** With its negative control. */
+  @Test
+  @Tag("release")
+  void flushesAndEvictionsStayInTheirDatabases() throws Exception {
+    String options = "--workload caches --fault kill-leader,kill-all,split --every-fault --rest 3";
+    TortureProcess.Ending ending =
+        TortureProcess.run(directory, (options + " --seed " + SEED).split(" "));
+
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text()).contains("PASSED caches: flushed and evicted");
+    String[] calm = "--workload caches --fault none --duration 10".split(" ");
+    assertThat(defective("evict-neighbour", calm).text()).contains("FAILED caches: no key lost");
+  }
+
   /** Negative control: without it a green run says nothing about the caches of clients. */
   @Test
   @Tag("release")
@@ -258,7 +272,7 @@ class TortureIT {
   @Test
   void aDisturbedSplitFinishesAndLeavesNothingBehind() throws Exception {
     String[] options =
-        "--seed 3 --workload census,backup,register,redis,watch --fault split --every-fault --duration 3"
+        "--seed 3 --workload census,backup,register,redis,watch,caches --fault split --every-fault --duration 3"
             .split(" ");
     TortureProcess.Ending ending = TortureProcess.run(directory, options);
     TestSettings.say(NAME, ending.text());
@@ -268,6 +282,7 @@ class TortureIT {
             "PASSED split: finished",
             "PASSED split: no foreign row left",
             "PASSED census: counts exact",
+            "PASSED caches: no key lost",
             "PASSED census: walks",
             "PASSED backup: of one moment");
   }

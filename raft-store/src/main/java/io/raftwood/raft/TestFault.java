@@ -64,6 +64,10 @@ public enum TestFault {
   SLOW_PINS,
   /** The caches hold next to nothing, and memtables are flushed every other commit. */
   TINY_CACHES,
+  /** Every other flush uses range tombstones, however few its rows. */
+  RANGE_FLUSHES,
+  /** An eviction removes the objects of the same names in the database before, too. */
+  EVICT_NEIGHBOUR,
   /** A pin changes although stored keys would belong to another group. */
   PIN_UNCHECKED,
   /**

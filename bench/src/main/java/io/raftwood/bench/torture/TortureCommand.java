@@ -83,7 +83,7 @@ public final class TortureCommand implements Callable<Integer> {
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
               + " txn; level; redis; objects; scripts; queues; pubsub; groups; tracking; pins;"
-              + " pipelines; watch; append; large;"
+              + " pipelines; caches; watch; append; large;"
               + " census, backup (default with splits);"
               + " writes (default with --power-cuts); or 'all' but level and large")
   private List<String> workloads = new ArrayList<>();

@@ -108,6 +108,9 @@ record TorturePlan(
     if (faults.contains(FaultKind.PIN)) {
       names.add("slow-pins");
     }
+    if (workloads.contains(Workloads.CACHES)) {
+      names.add("range-flushes");
+    }
     if (coldReads) {
       names.add("tiny-caches");
     }

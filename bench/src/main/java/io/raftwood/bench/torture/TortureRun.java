@@ -26,6 +26,7 @@ import io.raftwood.bench.torture.report.RunReport;
 import io.raftwood.bench.torture.timeline.Timeline;
 import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.workload.BackupWorkload;
+import io.raftwood.bench.torture.workload.CachesWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
 import io.raftwood.bench.torture.workload.PinsWorkload;
 import io.raftwood.bench.torture.workload.Workload;
@@ -203,6 +204,7 @@ final class TortureRun {
   private Workload workload(String name, TortureCluster cluster) {
     return switch (name) {
       case Workloads.BACKUP -> new BackupWorkload(cluster::backup);
+      case Workloads.CACHES -> new CachesWorkload(cluster::evictAbove);
       case Workloads.PINS ->
           new PinsWorkload(cluster.placements().pins()::establish, Pins.CHANGING_DATABASE);
       default -> Workloads.named(name, settings.servers(), plan.cacheForgets());

@@ -11,6 +11,7 @@ import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
@@ -48,6 +49,12 @@ public final class EvictionMachine implements Machine {
           evicted++;
         }
       }
+    }
+    if (TestFault.EVICT_NEIGHBOUR.active()) {
+      ApplyContext neighbour = Databases.in(eviction.database() - 1, context);
+      eviction
+          .victims()
+          .forEach(victim -> new StoredObject(neighbour, victim.name()).dropForGood());
     }
     return Eviction.RESULT.encode(evicted);
   }

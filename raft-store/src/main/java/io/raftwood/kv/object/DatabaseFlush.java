@@ -17,6 +17,7 @@ import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -157,7 +158,8 @@ public final class DatabaseFlush {
   }
 
   private void delete(StorageBatch batch, KeyRange range, boolean mayBeSmall) {
-    if (!mayBeSmall || !deleteEach(batch, range)) {
+    boolean forced = TestFault.RANGE_FLUSHES.active() && group.revision() % 2 == 0;
+    if (!mayBeSmall || forced || !deleteEach(batch, range)) {
       batch.deleteRange(range);
     }
   }

@@ -105,6 +105,13 @@ final class AdminEndpoints {
     ask("POST", "/admin/databases/" + change + "force=true&database=" + database, TIMEOUT);
   }
 
+  void evictAbove(int database, long bytes) throws IOException {
+    ask(
+        "POST",
+        "/admin/databases/limit?policy=allkeys-lru&database=" + database + "&limit=" + bytes,
+        TIMEOUT);
+  }
+
   JSONObject databases() throws IOException {
     return JSON.parseObject(ask("GET", "/admin/databases", TIMEOUT));
   }

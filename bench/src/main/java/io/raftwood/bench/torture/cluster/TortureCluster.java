@@ -188,6 +188,11 @@ public final class TortureCluster implements AutoCloseable {
     return Files.readAllBytes(file);
   }
 
+  /** Gives a Redis database a limit with eviction. */
+  public void evictAbove(int database, long bytes) throws IOException {
+    admin.get(0).evictAbove(database, bytes);
+  }
+
   public LargePuts largePuts() {
     return largePuts;
   }

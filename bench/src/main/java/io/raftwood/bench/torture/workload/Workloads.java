@@ -56,6 +56,9 @@ public final class Workloads {
   /** Pipelined reads over several groups; needs feature level 4. */
   public static final String PIPELINES = "pipelines";
 
+  /** Flushes and eviction; needs feature level 8. */
+  public static final String CACHES = "caches";
+
   /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
@@ -74,7 +77,7 @@ public final class Workloads {
 
   /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
-      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES);
+      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES, CACHES);
 
   /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
@@ -97,8 +100,8 @@ public final class Workloads {
   private Workloads() {}
 
   /**
-   * A new workload, other than {@link BackupWorkload} and {@link PinsWorkload}, which need more
-   * than requests.
+   * A new workload, other than {@link BackupWorkload}, {@link CachesWorkload} and {@link
+   * PinsWorkload}, which need more than requests.
    *
    * @param settings of the servers, by dotted names
    * @param cacheForgets why the cache may forget everything; empty = it may not
