@@ -11,11 +11,12 @@ package io.raftwood.it;
  *       {@code optimized} servers, {@code request-rounds}.
  *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
  *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
- *       compare-seconds}, {@code unread-seconds} of a watcher, {@code leader-kills}, {@code
- *       leader-silences}.
+ *       expiry-seconds}, {@code expiry-ttl}, {@code compare-seconds}, {@code unread-seconds} of a
+ *       watcher, {@code leader-kills}, {@code leader-silences}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
  *       backup-records}, {@code backup-entries}, {@code import-records}, {@code console-elements},
- *       {@code group-mib}, {@code group-value-kib}, {@code top-keys}, {@code history-backups}, {@code history-mib}.
+ *       {@code group-mib}, {@code group-value-kib}, {@code top-keys}, {@code history-backups},
+ *       {@code history-mib}.
  *   <li>Operations: {@code upgrade-nodes}, {@code growth-records}, {@code growth-by} (grow or
  *       table), {@code limits}, {@code limits-nodes}, {@code limits-connections}, {@code
  *       split-mib}, {@code split-nodes}, {@code split-free-percents} (of the group, with commas).
