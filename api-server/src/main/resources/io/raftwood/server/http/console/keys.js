@@ -54,9 +54,12 @@ export function keys(screen) {
     tree.querySelector('[aria-current]')?.removeAttribute('aria-current');
     return leave();
   };
-  const measure = session.roles.includes('admin')
-    ? (/** @type {string} */ folder) => sizes(detail, { db, prefix: folder, separator: by }, deselect())
-    : undefined;
+  const showSizes = (/** @type {string} */ folder) => {
+    // A link to the key that was open must change the address.
+    history.replaceState(null, '', address('keys', { ...filter, by }));
+    return sizes(detail, { db, prefix: folder, separator: by }, deselect());
+  };
+  const measure = session.roles.includes('admin') ? showSizes : undefined;
   const form = searchForm(filter, by, screen.signal);
   const list = () => {
     const parent = el('div');
