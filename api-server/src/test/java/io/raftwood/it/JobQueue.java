@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** The workers and producers of one job library, and what they say they have done. */
 final class JobQueue implements AutoCloseable {
@@ -151,6 +152,13 @@ final class JobQueue implements AutoCloseable {
   /** The errors that producers got. */
   List<String> failures() {
     return producers.stream().flatMap(producer -> producer.printed("failed ").stream()).toList();
+  }
+
+  /** The errors that the library has reported outside of any call. */
+  List<String> reportedErrors() {
+    return Stream.concat(workers.stream(), producers.stream())
+        .flatMap(program -> program.printed("error: ").stream())
+        .toList();
   }
 
   /** Waits for the producers; how many of their jobs were acknowledged. */

@@ -307,6 +307,36 @@ class PartialImportTest {
     in(7, "FLUSHDB");
   }
 
+  /** Early, since an RDB file cannot have tables and trees. */
+  @Test
+  @Order(2)
+  void anImportThatWouldCauseEvictionIsRefused() throws IOException {
+    String value = "v".repeat(40_000);
+    in(10, "SET a " + value, "HSET b field " + value);
+    in(11, "SET cached " + value);
+    Path backup = saved("backup save");
+    Path export = saved("export");
+    String into = "--from-database 10 --to-database 11";
+    commands.run("admin databases limit 11 100KiB --policy allkeys-lru").ok();
+    for (Ending refused :
+        List.of(
+            importing(backup, into),
+            importing(backup, into + " --dry-run"),
+            importing(export, into),
+            commands.run("import - " + into, Files.readString(export)),
+            importing(
+                saved("export --format rdb"), into + " --state " + directory.resolve("state")))) {
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.err()).contains("database 11 has about 40", "would cause eviction");
+    }
+    assertThat(in(11, "KEYS *")).isEqualTo("cached");
+    assertThat(commands.run("import - --match b " + into, Files.readString(export)).ok())
+        .contains(" 1 written");
+    assertThat(importing(backup, into + " --match b").ok()).contains(" 0 written, 1 kept");
+    commands.run("admin databases limit 11 none").ok();
+    assertThat(importing(backup, into).ok()).contains(" 1 written, 1 kept");
+  }
+
   @Test
   void theRetryOfAFirstPieceLearnsThatItWasWritten() throws IOException {
     Bytes element =

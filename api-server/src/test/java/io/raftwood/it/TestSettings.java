@@ -22,8 +22,9 @@ package io.raftwood.it;
  *       split-mib}, {@code split-nodes}, {@code split-free-percents} (of the group, with commas).
  *   <li>Flushes: {@code flush-keys}, {@code flush-databases}, {@code flush-interval} of storage.
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
- *       {@code rolling-restarts}, the jobs in a {@code backlog}, {@code backlog-scenarios}, the
- *       large {@code redis-clients}, the {@code plain-keys} beside growing queues.
+ *       {@code rolling-restarts}, {@code deleted-orders}, the jobs in a {@code backlog}, {@code
+ *       backlog-scenarios}, the large {@code redis-clients}, the {@code plain-keys} beside growing
+ *       queues.
  *   <li>Users: {@code tenant-writes} between changes, {@code revocation-seconds}.
  * </ul>
  */

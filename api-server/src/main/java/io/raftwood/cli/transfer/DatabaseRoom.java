@@ -41,7 +41,7 @@ final class DatabaseRoom {
 
   private Map<Integer, JSONObject> limited() {
     if (known.isEmpty()) {
-      known = Optional.of(target.has(Feature.WHOLE_KEY_IMPORTS.level()) ? ask() : Map.of());
+      known = Optional.of(target.has(Feature.DATABASE_LIMITS.level()) ? ask() : Map.of());
     }
     return known.get();
   }

@@ -104,6 +104,9 @@ final class ImportSink implements ItemSink {
     }
     items.addAll(encoded);
     itemBytes += bytes;
+    if (itemBytes >= CALL_BYTES) {
+      sendRecords();
+    }
   }
 
   /** Creates a tree, unless it exists. */
