@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
 import java.util.List;
 import java.util.Set;

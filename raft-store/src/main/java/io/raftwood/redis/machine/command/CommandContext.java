@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.DatabaseKey;
@@ -14,7 +15,6 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.redis.ChannelSet;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.Invocation;

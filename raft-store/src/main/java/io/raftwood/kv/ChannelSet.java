@@ -1,6 +1,7 @@
-package io.raftwood.redis;
+package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Glob;
 import io.raftwood.bytes.Layout;
 import java.util.List;
 import java.util.Optional;
@@ -8,29 +9,28 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** The pub/sub channels that a user may use: those that match one of {@code patterns}. */
-public record ChannelSet(List<GlobPattern> patterns) {
+public record ChannelSet(List<Glob> patterns) {
   /** Small, because each script call of the user carries the patterns into the log. */
   private static final int BYTES_MAX = 512;
 
   private static final int PATTERNS_MAX = 32;
+  private static final Glob ANY = new Glob(Bytes.utf8("*"));
 
   /** What {@link #parse} accepts. */
   public static final String RULE =
       "'all', 'none', or up to %d patterns without spaces, separated by commas, of %d bytes in total"
           .formatted(PATTERNS_MAX, BYTES_MAX);
 
-  public static final ChannelSet ALL = new ChannelSet(List.of(GlobPattern.ALL));
+  public static final ChannelSet ALL = new ChannelSet(List.of(ANY));
   public static final ChannelSet NONE = new ChannelSet(List.of());
 
-  private static final Layout<GlobPattern> PATTERN =
-      f -> new GlobPattern(f.sized(GlobPattern::text, 1, BYTES_MAX));
+  private static final Layout<Glob> PATTERN = f -> new Glob(f.sized(Glob::text, 1, BYTES_MAX));
 
   public static final Layout<ChannelSet> LAYOUT =
       f -> new ChannelSet(f.list(ChannelSet::patterns, PATTERN, PATTERNS_MAX));
 
   public ChannelSet {
-    patterns =
-        patterns.contains(GlobPattern.ALL) ? List.of(GlobPattern.ALL) : List.copyOf(patterns);
+    patterns = patterns.contains(ANY) ? List.of(ANY) : List.copyOf(patterns);
   }
 
   /** Empty unless {@code text} follows the {@link #RULE}. */
@@ -45,8 +45,7 @@ public record ChannelSet(List<GlobPattern> patterns) {
       return Optional.empty();
     }
     return Optional.of(
-        new ChannelSet(
-            Stream.of(parts).distinct().map(Bytes::utf8).map(GlobPattern::new).toList()));
+        new ChannelSet(Stream.of(parts).distinct().map(Bytes::utf8).map(Glob::new).toList()));
   }
 
   public boolean isAll() {
@@ -65,7 +64,7 @@ public record ChannelSet(List<GlobPattern> patterns) {
 
   /** As in Redis, a subscriber's pattern must literally be one of the user's. */
   public boolean containsPattern(Bytes pattern) {
-    return isAll() || patterns.stream().map(GlobPattern::text).anyMatch(pattern::equals);
+    return isAll() || patterns.stream().map(Glob::text).anyMatch(pattern::equals);
   }
 
   /** What this set adds to the length of a command that carries it. */

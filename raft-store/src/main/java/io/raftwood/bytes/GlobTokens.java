@@ -1,14 +1,12 @@
-package io.raftwood.redis;
+package io.raftwood.bytes;
 
-import io.raftwood.bytes.ByteWriter;
-import io.raftwood.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A compiled {@link GlobPattern}, up to forty times as large as its text. Immutable. */
+/** A compiled {@link Glob}, up to forty times as large as its text. Immutable. */
 final class GlobTokens {
   /** Tokens up to 255 are bytes. */
   private static final int BYTE_MAX = 0xff;
@@ -99,7 +97,7 @@ final class GlobTokens {
     return prefix.toBytes();
   }
 
-  /** Implements {@link GlobPattern#matches(Bytes, LongConsumer)}. */
+  /** Implements {@link Glob#matches(Bytes, LongConsumer)}. */
   boolean matches(Bytes name, LongConsumer meter) {
     int token = 0;
     int byteAt = 0;
