@@ -11,7 +11,11 @@
   environment: "{{ raftwood_environment }}"
   register: raftwood_users
   changed_when: false
-  failed_when: false
+  # A busy node gives 3, which says nothing about the user.
+  failed_when: raftwood_users.rc == 3
+  until: raftwood_users.rc != 3
+  retries: 10
+  delay: 3
   run_once: true
 
 - name: Make the user
