@@ -15,6 +15,11 @@
         fail_msg: "That is not the cluster's name ({{ raftwood_cluster_name | default('raftwood') }}). Nothing was changed."
         quiet: true
 
+    - name: Stop scheduled backups
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: no-backup.yml
+
     - name: Look for the unit
       ansible.builtin.stat:
         path: /etc/systemd/system/raftwood.service

@@ -85,6 +85,11 @@
   gather_facts: false
   ignore_unreachable: true
   tasks:
+    - name: Stop scheduled backups
+      ansible.builtin.import_role:
+        name: raftwood
+        tasks_from: no-backup.yml
+
     - name: Stop the service
       ansible.builtin.systemd:
         name: raftwood.service

@@ -75,3 +75,20 @@ tests:
             exp_annotations:
               summary: A node has kept the cluster from its next feature level for two days
               runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
+
+  - name: no schedule, then a backup that comes late, of which one node does not learn
+    interval: 2m
+    input_series:
+      - {series: 'raftwood_backup_due_timestamp_seconds{instance="a"}', values: "0x10 2400x20 9000x10"}
+      - {series: 'raftwood_backup_due_timestamp_seconds{instance="b"}', values: "0x10 2400x31"}
+    alert_rule_test:
+      - {alertname: RaftwoodBackupOverdue, eval_time: 20m, exp_alerts: []}
+      - {alertname: RaftwoodBackupOverdue, eval_time: 40m, exp_alerts: []}
+      - alertname: RaftwoodBackupOverdue
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A scheduled backup is overdue by 20m 0s
+              runbook: docs/operations/runbook.md#raftwoodbackupoverdue
+      - {alertname: RaftwoodBackupOverdue, eval_time: 70m, exp_alerts: []}

@@ -344,6 +344,14 @@ groups:
           summary: "The cluster cannot go on growing"
           runbook: docs/operations/runbook.md#raftwoodgrowthblocked
 
+      - alert: RaftwoodBackupOverdue
+        expr: time() - max(raftwood_backup_due_timestamp_seconds > 0) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A scheduled backup is overdue by {{ $value | humanizeDuration }}"
+          runbook: docs/operations/runbook.md#raftwoodbackupoverdue
+
       - alert: RaftwoodRestarts
         expr: changes(process_start_time_seconds{job="raftwood"}[15m]) > 2
         labels: {severity: critical}

@@ -331,6 +331,22 @@ check_tls() {
     fail "the password is on the disk"
 }
 
+backup_recorded() { [[ $(call n2 /admin/backup/status) = *completed* ]]; }
+
+scheduled_backup() {
+  local copy=/var/backups/raftwood/scheduled/uploaded
+  cat >"$work/schedule.yml" <<EOF
+raftwood_backup_schedule: minutely
+raftwood_backup_upload: ln -f "\$BACKUP_FILE" "\$COPY"
+raftwood_backup_environment: {COPY: $copy}
+EOF
+  must_play site -e "@$work/schedule.yml"
+  await 180 "the timer's backup is recorded" backup_recorded
+  on n1 raftwood backup inspect "$copy" >/dev/null || fail "the upload is no backup"
+  ! on n2 systemctl is-active raftwood-backup.timer || fail "n2 has a timer too"
+  say "the timer has saved and uploaded a backup"
+}
+
 check_backup() {
   local before after file
   call n1 "/put?key=backup" -X PUT --data-binary kept >/dev/null || fail "put"
@@ -338,7 +354,9 @@ check_backup() {
   before=$(on n1 "$credentials" raftwood export - -e "$(endpoints)" | sort | sha256sum)
   file=$(find "$work/fetched" -name 'lab-*.backup')
   [[ -s $file ]] || fail "no backup was fetched"
+  scheduled_backup
   must_play destroy -e destroy_name=lab
+  ! on n1 systemctl is-active raftwood-backup.timer || fail "the timer outlives the cluster"
   must_play site
   [[ $secure = no ]] || no_stranger
   must_play restore -e backup="$file" -e backup_from=controller -e restore_name=lab

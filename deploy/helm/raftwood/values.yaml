@@ -112,3 +112,13 @@ backup:
   claim: ""
   schedule: "17 2 * * *"
   keep: 7
+  # How long after the last backup the next is overdue. Empty = 26h, 8d or 32d for a daily, weekly or monthly schedule.
+  maxAge: ""
+  # See docs/operations/scheduled-backups.md. Needs an image after 1.1.0.
+  upload:
+    # A bash command that copies the file in the variable BACKUP_FILE elsewhere.
+    command: ""
+    # A Secret whose keys become its variables.
+    secret: ""
+    # An image from which rclone and the public authorities' certificates are copied for it.
+    rcloneImage: ""

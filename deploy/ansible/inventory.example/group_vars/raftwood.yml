@@ -13,6 +13,9 @@ raftwood_cluster_name: production
 raftwood_heap: 512m
 raftwood_memory_max: ""
 
+# Nightly backups; docs/operations/scheduled-backups.md adds the upload.
+# raftwood_backup_schedule: "*-*-* 02:17"
+
 # Any setting of docs/operations/configuration.md.
 raftwood_settings:
   storage:

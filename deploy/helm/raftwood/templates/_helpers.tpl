@@ -75,3 +75,13 @@ app.kubernetes.io/component: node
 {{- if .name }}{{ .name }}{{ else if .create }}{{ include "raftwood.name" $ }}{{ end }}
 {{- end }}
 {{- end }}
+
+{{- define "raftwood.backupMaxAge" -}}
+{{- $schedule := trim .Values.backup.schedule }}
+{{- if .Values.backup.maxAge }}{{ .Values.backup.maxAge }}
+{{- else if regexMatch "(@hourly|@daily|@midnight|( +[*?]){3})$" $schedule }}26h
+{{- else if regexMatch "(@weekly|( +[*?]){2} +[^ ]+)$" $schedule }}8d
+{{- else if regexMatch "(@monthly| [*?] +[^ ]+)$" $schedule }}32d
+{{- else }}367d
+{{- end }}
+{{- end }}

@@ -1,4 +1,5 @@
 {{- if .Values.backup.claim }}
+{{- $upload := .Values.backup.upload | default dict }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -20,15 +21,47 @@ spec:
           {{- with include "raftwood.serviceAccount" . }}
           serviceAccountName: {{ quote . }}
           {{- end }}
+          {{- with $upload.rcloneImage }}
+          initContainers:
+            - name: rclone
+              image: {{ quote . }}
+              command: [cp, /usr/local/bin/rclone, /etc/ssl/certs/ca-certificates.crt, /opt/rclone]
+              securityContext: {{ (include "raftwood.container" $ | fromYaml).securityContext | toJson }}
+              resources: {{ toJson $.Values.jobResources }}
+              volumeMounts: [{name: rclone, mountPath: /opt/rclone}]
+          {{- end }}
           containers:
             - {{ include "raftwood.container" . | indent 14 | trim }}
-              args: [backup, rotate, /backups, --keep, {{ quote .Values.backup.keep }}]
+              {{- /* Kubernetes expands $(NAME) in arguments, and reads $$ as $. */}}
+              args: [backup, rotate, /backups, --keep, {{ quote .Values.backup.keep }}
+                {{- with $upload.command }}, --upload, {{ replace "$" "$$" . | quote }}{{ end }}]
               env: {{- include "raftwood.jobEnv" . | nindent 16 }}
+                {{- /* Not a flag, which images up to 1.1.0 would refuse. */}}
+                - {name: RAFTWOOD_BACKUP_MAX_AGE, value: {{ include "raftwood.backupMaxAge" . | quote }}}
+                {{- if $upload.rcloneImage }}
+                - {name: PATH, value: "/opt/rclone:/usr/local/bin:/usr/bin:/bin"}
+                - {name: SSL_CERT_FILE, value: /opt/rclone/ca-certificates.crt}
+                {{- end }}
+              {{- with $upload.secret }}
+              envFrom: [{secretRef: {name: {{ quote . }}}}]
+              {{- end }}
               resources: {{ toJson .Values.jobResources }}
               volumeMounts:
                 - {name: client, mountPath: /run/raftwood/client, readOnly: true}
                 - {name: backups, mountPath: /backups}
+                {{- if $upload.command }}
+                - {name: tmp, mountPath: /tmp}
+                {{- end }}
+                {{- if $upload.rcloneImage }}
+                - {name: rclone, mountPath: /opt/rclone, readOnly: true}
+                {{- end }}
           volumes:
             - {{ include "raftwood.clientVolume" . | indent 14 | trim }}
             - {name: backups, persistentVolumeClaim: {claimName: {{ quote .Values.backup.claim }}}}
+            {{- if $upload.command }}
+            - {name: tmp, emptyDir: {}}
+            {{- end }}
+            {{- if $upload.rcloneImage }}
+            - {name: rclone, emptyDir: {}}
+            {{- end }}
 {{- end }}

@@ -32,5 +32,18 @@ kind: PrometheusRule
 metadata:
   name: {{ include "raftwood.name" . | quote }}
   labels: {{ $labels }}
-spec: {{- .Files.Get "alerts.yml" | fromYaml | toYaml | nindent 2 }}
+spec:
+  groups: {{- (.Files.Get "alerts.yml" | fromYaml).groups | toYaml | nindent 4 }}
+    {{- if and .Values.backup.claim (ne (include "raftwood.backupMaxAge" .) "0") }}
+    # The cluster learns of the schedule from the job, which may never start.
+    - name: raftwood-backup-job
+      rules:
+        - alert: RaftwoodBackupOverdue
+          expr: max(raftwood_backup_due_timestamp_seconds{namespace="{{ .Release.Namespace }}", pod=~"{{ include "raftwood.name" . }}-[0-9]+"}) == 0
+          for: {{ include "raftwood.backupMaxAge" . }}
+          labels: {severity: warning}
+          annotations:
+            summary: The backup job has never reached the cluster
+            runbook: docs/operations/runbook.md#raftwoodbackupoverdue
+    {{- end }}
 {{- end }}

@@ -22,3 +22,8 @@
 {{- if and (ne .Values.service.type "ClusterIP") (not (include "raftwood.tls" .)) }}
 {{- fail "a service.type other than ClusterIP needs TLS: passwords would leave the cluster unencrypted" }}
 {{- end }}
+{{- with .Values.backup.upload }}
+{{- if and (or .command .secret .rcloneImage) (not (and .command $.Values.backup.claim)) }}
+{{- fail "an upload needs both backup.claim and backup.upload.command" }}
+{{- end }}
+{{- end }}

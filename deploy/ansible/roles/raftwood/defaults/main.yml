@@ -28,3 +28,11 @@ raftwood_ready_seconds: 180
 raftwood_copy_seconds: 21600
 raftwood_lag_max: 100
 raftwood_keep_releases: 3
+raftwood_backup_schedule: ""
+raftwood_backup_hosts: "{{ groups['raftwood'][:1] }}"
+raftwood_backup_directory: /var/backups/raftwood/scheduled
+raftwood_backup_keep: 7
+raftwood_backup_rate: 0
+raftwood_backup_max_age: 26h
+raftwood_backup_upload: ""
+raftwood_backup_environment: {}

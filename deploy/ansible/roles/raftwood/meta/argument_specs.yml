@@ -106,3 +106,29 @@ argument_specs:
       raftwood_keep_releases:
         type: int
         description: Releases kept on a host, the current one among them.
+      raftwood_backup_schedule:
+        type: str
+        description: When to back up, as systemd's OnCalendar, or empty for no timer (docs/operations/scheduled-backups.md).
+      raftwood_backup_hosts:
+        type: list
+        elements: str
+        description: The hosts that have the timer; by default the first.
+      raftwood_backup_directory:
+        type: path
+        description: Where scheduled backups are saved.
+      raftwood_backup_keep:
+        type: int
+        description: How many backups stay in that directory, at least 1.
+      raftwood_backup_rate:
+        type: float
+        description: MiB a second that a backup reads, or 0 for no limit.
+      raftwood_backup_max_age:
+        type: str
+        description: How long after the last backup the next is overdue, such as 26h.
+      raftwood_backup_upload:
+        type: str
+        description: A bash command that copies the file in the variable BACKUP_FILE elsewhere, or empty.
+      raftwood_backup_environment:
+        type: dict
+        no_log: true
+        description: Variables for that command. Keep credentials in a vault.

@@ -9,3 +9,5 @@
   ansible.builtin.include_tasks: config.yml
 - name: Start
   ansible.builtin.include_tasks: service.yml
+- name: Schedule backups
+  ansible.builtin.include_tasks: backup.yml

@@ -29,3 +29,7 @@
 
 - name: Choose how nodes speak with each other
   ansible.builtin.include_tasks: tls.yml
+
+- name: Check the schedule of backups
+  ansible.builtin.include_tasks: backup-preflight.yml
+  when: raftwood_backup_schedule is truthy

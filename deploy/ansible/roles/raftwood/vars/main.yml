@@ -14,6 +14,8 @@ raftwood_has_tls: "{{ raftwood_tls | raftwood_bool }}"
 raftwood_has_auth: "{{ raftwood_auth | raftwood_bool }}"
 raftwood_networks: "{{ raftwood_ip_allow | raftwood_list }}"
 raftwood_more_settings: "{{ raftwood_settings | raftwood_dict }}"
+raftwood_backup_variables: "{{ raftwood_backup_environment | raftwood_dict }}"
+raftwood_timer_hosts: "{{ raftwood_backup_hosts | raftwood_list if raftwood_backup_schedule else [] }}"
 
 # The configuration that tasks/found.yml has read, and whether it is what playbooks up to 1.1.0 made of the string "false".
 raftwood_config_found: "{{ raftwood_config_before.content | default('') | b64decode | from_yaml | default({}, true) }}"

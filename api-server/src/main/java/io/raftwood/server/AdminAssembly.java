@@ -91,6 +91,7 @@ record AdminAssembly(
     ReplicaHost replicas = node.replicas;
     new ReplicaMetrics(replicas).register(registry);
     new LimitMetrics(eviction).register(registry);
+    new NodeBackupStatus(node, router).registerMetrics();
     new KeyspaceMetrics(replicas, node.cluster, node.tablets.disk())
         .register(registry, node.machines.expired());
     new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);

@@ -217,6 +217,7 @@ class ConsoleIT extends ConsoleOnCluster {
   void aUserIsAddedAndRemoved() {
     open("Users");
     browser.awaitText("No certificate");
+    browser.awaitText("No scheduled backup is recorded");
     browser.type("[name=name]", "root");
     browser.type("[type=password]", "first-secret");
     browser.press("admin");

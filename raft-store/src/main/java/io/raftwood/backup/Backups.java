@@ -7,5 +7,11 @@ package io.raftwood.backup;
  * @param holds of their writes
  * @param restores into all groups
  * @param past views from history
+ * @param status of scheduled backups
  */
-public record Backups(BackupViews views, WriteHolds holds, RestoreStore restores, PastViews past) {}
+public record Backups(
+    BackupViews views,
+    WriteHolds holds,
+    RestoreStore restores,
+    PastViews past,
+    BackupStatusStore status) {}

@@ -123,6 +123,8 @@ public enum Feature {
   CACHED_QUERIES(8),
   /** An import can keep or replace whole keys, and counts what it replaces. */
   WHOLE_KEY_IMPORTS(8),
+  /** The meta group knows when the last scheduled backup was complete, and the next is due. */
+  BACKUP_STATUS(8),
 
   /** Nodes ask each other for their sampled requests. */
   TOP_EXCHANGE(8),

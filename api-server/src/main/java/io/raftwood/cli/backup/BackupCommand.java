@@ -104,7 +104,8 @@ public final class BackupCommand extends CommandGroup {
       name = "rotate",
       mixinStandardHelpOptions = true,
       description =
-          "Saves a backup as DIR/raftwood-TIME.backup, then deletes the oldest such files.")
+          "Saves and verifies DIR/raftwood-TIME.backup, deletes the oldest such files, runs the"
+              + " upload, and records the time in the cluster.")
   int rotate(
       @Mixin RequestFlags options,
       @Mixin RateOption rate,
@@ -114,16 +115,73 @@ public final class BackupCommand extends CommandGroup {
               paramLabel = "N",
               description = "How many backups stay, including the new one.")
           int keep,
+      @Option(
+              names = "--upload",
+              paramLabel = "COMMAND",
+              description =
+                  "A bash command that copies the file in the variable BACKUP_FILE elsewhere.")
+          String command,
+      @Option(
+              names = "--max-age",
+              paramLabel = "AGE",
+              defaultValue = "${env:RAFTWOOD_BACKUP_MAX_AGE}",
+              description = "First do as 'backup expect AGE' (or RAFTWOOD_BACKUP_MAX_AGE).")
+          String maxAge,
       @Parameters(paramLabel = "DIR") Path directory) {
     if (keep < 1) {
       throw CommandFailedException.usage("--keep: at least 1");
     }
+    Optional<BackupUpload> upload = Optional.ofNullable(command).map(BackupUpload::new);
+    BackupSchedule schedule = new BackupSchedule(session(options));
+    Optional.ofNullable(maxAge).map(BackupSchedule::expect).ifPresent(schedule::report);
+    Instant now = Instant.now();
     try {
-      return BackupRotation.run(
-          directory, Instant.now(), keep, file -> save(options, rate, false, null, file));
+      // Old files go before the upload: one that keeps failing must not fill the disk.
+      int code =
+          BackupRotation.run(directory, now, keep, file -> saveVerified(options, rate, file));
+      if (code == ExitCode.OK) {
+        upload.ifPresent(step -> step.run(BackupRotation.file(directory, now)));
+        schedule.report(BackupSchedule.COMPLETE);
+      }
+      return code;
     } catch (IOException e) {
       throw failure("cannot delete old backups in " + directory, e);
     }
+  }
+
+  private int saveVerified(RequestFlags options, RateOption rate, Path file) {
+    int code = save(options, rate, false, null, file);
+    if (code == ExitCode.OK) {
+      try {
+        BackupRestore.requireAllSlots(verify(file, false));
+      } catch (CommandFailedException e) {
+        BackupRotation.discard(file, e);
+        throw e;
+      }
+    }
+    return code;
+  }
+
+  @Command(
+      name = "expect",
+      mixinStandardHelpOptions = true,
+      description = "Sets how long after the last 'backup rotate' the next one is overdue.")
+  int expect(
+      @Mixin RequestFlags options,
+      @Parameters(paramLabel = "AGE", description = "Such as 26h; 0 if there is no schedule.")
+          String maxAge) {
+    new BackupSchedule(session(options)).print(BackupSchedule.expect(maxAge), out());
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "status",
+      mixinStandardHelpOptions = true,
+      description = "Shows when 'backup rotate' last succeeded, and when the next is due.",
+      footer = {"", "Exit code 1 if it is overdue."})
+  int status(@Mixin RequestFlags options) {
+    boolean overdue = new BackupSchedule(session(options)).print(BackupSchedule.STATUS, out());
+    return overdue ? ExitCode.FAILED : ExitCode.OK;
   }
 
   @Command(
@@ -146,14 +204,17 @@ public final class BackupCommand extends CommandGroup {
   int inspect(
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
+    Manifest manifest = verify(file, logged);
+    out().print(manifest.encode().toUtf8());
+    out().flush();
+    BackupRestore.requireAllSlots(manifest);
+    return ExitCode.OK;
+  }
+
+  private Manifest verify(Path file, boolean logged) {
     TransferProgress pace = pace(0, logged);
     try (BackupReader reader = open(file)) {
-      Manifest manifest = BackupRestore.verify(reader, pace);
-      pace.end();
-      out().print(manifest.encode().toUtf8());
-      out().flush();
-      BackupRestore.requireAllSlots(manifest);
-      return ExitCode.OK;
+      return BackupRestore.verify(reader, pace);
     } catch (IOException e) {
       throw failure("cannot read " + file, e);
     } finally {

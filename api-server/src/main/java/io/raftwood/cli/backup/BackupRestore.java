@@ -60,6 +60,7 @@ final class BackupRestore {
     long clock = shift.clockMillis(manifest);
     warnOfLead(clock);
     ClusterSummary cluster = ClusterSummary.ask(session);
+    MissingUsers missing = MissingUsers.ask(session, manifest);
     String id = id(manifest, cluster, dropLead);
     session.send(
         request("begin", id)
@@ -84,6 +85,7 @@ final class BackupRestore {
     new SavedLimits(session).restore(manifest.json());
     session.send(request("end", id));
     report(cluster, shift);
+    missing.print(out);
     if (refused > 0) {
       throw incomplete(conflicts.find(reader, manifest));
     }

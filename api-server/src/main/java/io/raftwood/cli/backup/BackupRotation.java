@@ -24,10 +24,14 @@ final class BackupRotation {
 
   private BackupRotation() {}
 
+  static Path file(Path directory, Instant time) {
+    return directory.resolve(NAME.format(time));
+  }
+
   /** Returns the exit code of {@code save}. Nothing is deleted unless that has succeeded. */
   static int run(Path directory, Instant now, int keep, ToIntFunction<Path> save)
       throws IOException {
-    Path newest = directory.resolve(NAME.format(now));
+    Path newest = file(directory, now);
     int code = save.applyAsInt(newest);
     if (code != ExitCode.OK) {
       return code;
@@ -41,6 +45,15 @@ final class BackupRotation {
       }
     }
     return code;
+  }
+
+  /** Deletes a corrupt backup, which would count as one of those to keep. */
+  static void discard(Path file, Exception cause) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+    }
   }
 
   private static List<Path> olderThan(Path newest, Path directory) throws IOException {

@@ -9,6 +9,7 @@ import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.admin.BackupHandler;
+import io.raftwood.server.http.admin.BackupStatusHandler;
 import io.raftwood.server.http.admin.CacheResetHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
@@ -150,6 +151,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new NodeControlHandler(admin.controls()).routes(),
         new HistoryHandler(admin, longReads).routes(),
         new BackupHandler(stores.backups(), longReads).routes(),
+        new BackupStatusHandler(stores.backups().status(), longReads).routes(),
         new RestoreHandler(stores.backups().restores(), admin, longReads).routes(),
         new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes(),
         new SlowLogHandler(admin.controls(), shared.slow()).routes(),

@@ -1,6 +1,7 @@
 package io.raftwood.server.replica;
 
 import io.raftwood.backup.Archive;
+import io.raftwood.backup.BackupStatusMachine;
 import io.raftwood.backup.RestoreMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
@@ -75,7 +76,8 @@ public record GroupMachines(
 
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
-        ? List.of(new ClusterMachine(), new GuardMachine(), new LimitMachine())
+        ? List.of(
+            new ClusterMachine(), new GuardMachine(), new LimitMachine(), new BackupStatusMachine())
         : List.of(
             new KvMachine(expired),
             redis.apply(group),
@@ -93,6 +95,7 @@ public record GroupMachines(
         new ClusterMachine(),
         new GuardMachine(),
         new LimitMachine(),
+        new BackupStatusMachine(),
         new EvictionMachine(),
         new KvMachine(),
         new RedisMachine(),

@@ -51,6 +51,28 @@ class BackupRestoreTest {
     }
   }
 
+  @Test
+  void missingUsersAreNamedWithTheirRights() throws IOException {
+    Path file = directory.resolve("backup");
+    List<JSONObject> users =
+        List.of(
+            JSONObject.of(
+                "name", "shop", "roles", List.of("read", "write"), "databases", List.of(1, 3)),
+            JSONObject.of("name", "news", "roles", List.of("read"), "channels", List.of("it's.*")),
+            JSONObject.of("name", "deaf", "roles", List.of("read"), "channels", List.of()));
+    try (BackupWriter writer = new BackupWriter(file)) {
+      writer.finish(JSONObject.of("groups", List.of(Map.of("revision", 1)), "users", users));
+    }
+    try (RunningEndpoint node = RunningEndpoint.start()) {
+      node.isListed();
+      assertThat(CliRun.of("backup", "restore", file.toString(), "-e", node.address()).out())
+          .contains(
+              "user add shop --role read,write --databases 1,3\n",
+              "user add news --role read --channels 'it'\\''s.*'\n",
+              "user add deaf --role read --channels none\n");
+    }
+  }
+
   private static void part(BackupWriter writer, String group, RecordId... ids) throws IOException {
     List<Bytes> items =
         Stream.of(ids)

@@ -2,6 +2,8 @@ package io.raftwood.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.cli.CliRun;
+import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,49 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupRotationTest {
   private static final Instant NOW = Instant.parse("2026-01-05T03:04:05Z");
+
+  @Test
+  void uploadsAlsoBelowTheLevelOfTheStatus(@TempDir Path directory) throws IOException {
+    CliRun run =
+        rotate(
+            directory, "--max-age=26h", "--upload=cp \"$BACKUP_FILE\" \"${BACKUP_FILE%/*}/copy\"");
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.err())
+        .contains("could not update the backup status")
+        .containsPattern("level-too-low|feature level");
+    assertThat(CliRun.of("backup", "inspect", directory + "/copy").exitCode()).isZero();
+  }
+
+  @Test
+  void anyFailedStepFailsTheUpload(@TempDir Path directory) throws IOException {
+    CliRun run = rotate(directory, "--max-age=0", "--upload=(exit 7) | cat; true");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("is saved, but the upload failed: its command exited with 7");
+    assertThat(directory.toFile().list()).hasSize(1);
+  }
+
+  @Test
+  void badOptionsSaveNothing(@TempDir Path directory) throws IOException {
+    for (String bad : List.of("--max-age=26", "--max-age=401d", "--upload= ")) {
+      assertThat(rotate(directory, "--rate=1", bad).exitCode()).as(bad).isEqualTo(2);
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private static CliRun rotate(Path directory, String first, String second) throws IOException {
+    try (RunningEndpoint node = RunningEndpoint.start()) {
+      node.isListed();
+      return CliRun.of(
+          "backup",
+          "rotate",
+          directory.toString(),
+          "--keep=1",
+          first,
+          second,
+          "-e",
+          node.address());
+    }
+  }
 
   @Test
   void deletesOnlyItsOwnOldFilesAndOnlyAfterANewBackup(@TempDir Path directory) throws IOException {

@@ -2,6 +2,8 @@ package io.raftwood.server.http;
 
 import com.alipay.sofa.jraft.Status;
 import io.raftwood.backup.Archive;
+import io.raftwood.backup.BackupStatus;
+import io.raftwood.backup.BackupStatusStore;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.PastViews;
@@ -13,12 +15,14 @@ import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
@@ -28,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One group, data-0, in memory, with the real machines and without Raft. Thread-safe. */
-final class FakeBackups implements ReplicatedRestoreStore.Client, PastViews {
+final class FakeBackups implements ReplicatedRestoreStore.Client, PastViews, BackupStatusStore {
   private static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   final InMemoryTablet tablet = new InMemoryTablet("data-0");
@@ -46,7 +50,21 @@ final class FakeBackups implements ReplicatedRestoreStore.Client, PastViews {
 
   Backups backups() {
     return new Backups(
-        views, new WriteHolds(end -> Map.of()), new ReplicatedRestoreStore(this, ARCHIVES), this);
+        views,
+        new WriteHolds(end -> Map.of()),
+        new ReplicatedRestoreStore(this, ARCHIVES),
+        this,
+        this);
+  }
+
+  @Override
+  public BackupStatus local() {
+    return BackupStatus.NONE;
+  }
+
+  @Override
+  public CompletableFuture<BackupStatus> update(Command command, Deadline deadline) {
+    return CompletableFuture.failedFuture(new LevelTooLowException("it needs feature level 8"));
   }
 
   /** Applies {@code command}; its result. */

@@ -16,6 +16,7 @@ const DATABASES_LEVEL = 7;
 export function people(screen) {
   const users = el('div');
   const certificate = el('div');
+  const backup = el('div');
   fill(
     screen.root,
     el('h1', {}, 'Users, certificates, backups'),
@@ -31,6 +32,7 @@ export function people(screen) {
     certificate,
     commands('raftwood cluster show DIRECTORY', 'raftwood cluster renew DIRECTORY'),
     el('h2', {}, 'Backups'),
+    backup,
     el('p', {}, 'Use the command line to take and restore backups. A backup can run at any time.'),
     el('pre', {}, command('backup save today.backup')),
     el('pre', {}, 'raftwood backup inspect today.backup'),
@@ -39,6 +41,17 @@ export function people(screen) {
   json({ path: '/admin/status', signal: screen.signal })
     .then((status) => fill(certificate, certificates(status)))
     .catch((error) => fill(certificate, failure(error)));
+  json({ path: '/admin/backup/status', signal: screen.signal })
+    .then((status) => fill(backup, schedule(status)))
+    .catch((error) => fill(backup, failure(error)));
+}
+
+/** @param {{completed?: string, due?: string, overdue: boolean}} status */
+function schedule({ completed, due, overdue }) {
+  const shown = (/** @type {string} */ time) => `${time.slice(0, 10)} ${time.slice(11, 16)} UTC`;
+  const next = due ? mark(overdue ? 'bad' : 'good', `${overdue ? 'overdue since' : 'by'} ${shown(due)}`) : 'not expected';
+  const rows = completed || due ? [[completed ? shown(completed) : 'never', next]] : [];
+  return table(['Last complete backup', 'Next'], rows, 'No scheduled backup is recorded.');
 }
 
 /** @param {{cluster?: {nodes: {name: string, certificateExpires?: string}[]}}} status */

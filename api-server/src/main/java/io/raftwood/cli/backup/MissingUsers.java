@@ -1,0 +1,59 @@
+package io.raftwood.cli.backup;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The users of a backup's manifest that a cluster lacks. */
+record MissingUsers(List<JSONObject> users) {
+  private static final String NAME = "name";
+
+  static MissingUsers ask(CommandSession session, Manifest manifest) {
+    List<JSONObject> saved = ClusterStatus.objects(manifest.json(), "users");
+    if (saved.isEmpty()) {
+      return new MissingUsers(saved);
+    }
+    String listing = session.send(ApiRequest.read("/admin/users", Target.CLUSTER)).text();
+    List<String> present =
+        JSON.parseArray(listing).toList(JSONObject.class).stream()
+            .map(user -> user.getString(NAME))
+            .toList();
+    return new MissingUsers(
+        saved.stream().filter(user -> !present.contains(user.getString(NAME))).toList());
+  }
+
+  /** Prints the commands that create them. */
+  void print(PrintWriter out) {
+    if (!users.isEmpty()) {
+      out.println("a backup has no passwords; create these users again:");
+    }
+    for (JSONObject user : users) {
+      out.println(
+          "  raftwood user add "
+              + quoted(user.getString(NAME))
+              + option("--role", user, "roles")
+              + option("--databases", user, "databases")
+              + option("--channels", user, "channels"));
+    }
+    out.flush();
+  }
+
+  private static String option(String name, JSONObject user, String field) {
+    if (!user.containsKey(field)) {
+      return "";
+    }
+    String values =
+        user.getJSONArray(field).stream().map(String::valueOf).collect(Collectors.joining(","));
+    return " " + name + " " + quoted(values.isEmpty() ? "none" : values);
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w,.:@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

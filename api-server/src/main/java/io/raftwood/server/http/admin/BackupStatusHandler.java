@@ -1,0 +1,56 @@
+package io.raftwood.server.http.admin;
+
+import io.raftwood.backup.BackupStatus;
+import io.raftwood.backup.BackupStatusMachine;
+import io.raftwood.backup.BackupStatusStore;
+import io.raftwood.raft.Command;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Route;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Shows and updates the status of scheduled backups. Runs on I/O threads. */
+public record BackupStatusHandler(BackupStatusStore store, LongReads reads) {
+  public List<Route> routes() {
+    return List.of(
+        Route.only("GET", "admin/backup/status", OutcomeGroup.ADMIN, this::show),
+        Route.only("POST", "admin/backup/expect", OutcomeGroup.ADMIN, this::expect),
+        Route.only("POST", "admin/backup/complete", OutcomeGroup.ADMIN, this::complete));
+  }
+
+  private void show(ApiExchange call) {
+    call.respondFrom(reads, () -> CompletableFuture.completedFuture(reply(store.local())));
+  }
+
+  private void expect(ApiExchange call) {
+    long maxAge = AdminParameters.number(call, "millis", BackupStatus.LONGEST_AGE.toMillis());
+    update(call, BackupStatusMachine.expect(maxAge, System.currentTimeMillis()));
+  }
+
+  private void complete(ApiExchange call) {
+    update(call, BackupStatusMachine.complete(System.currentTimeMillis()));
+  }
+
+  private void update(ApiExchange call, Command command) {
+    call.respondWhen(store.update(command, call.deadline()), BackupStatusHandler::reply);
+  }
+
+  private static Reply reply(BackupStatus status) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    if (status.completedMillis() > 0) {
+      fields.put("completed", Instant.ofEpochMilli(status.completedMillis()).toString());
+    }
+    long due = status.dueMillis();
+    if (due > 0) {
+      fields.put("due", Instant.ofEpochMilli(due).toString());
+    }
+    fields.put("overdue", due > 0 && due < System.currentTimeMillis());
+    return AdminHandler.json(fields);
+  }
+}

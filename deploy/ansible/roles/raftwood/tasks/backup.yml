@@ -1,0 +1,71 @@
+---
+- name: Install the timer
+  when: inventory_hostname in raftwood_timer_hosts
+  block:
+    # So that a job that never starts is overdue too. Releases up to 1.1.0 exit with 2: they can save, but not upload.
+    - name: Tell the cluster to expect backups (an upload needs a release after 1.1.0)
+      ansible.builtin.command:
+        argv: ["{{ raftwood_program }}", backup, expect, "{{ raftwood_backup_max_age }}", -e, "{{ raftwood_endpoints }}"]
+      environment: "{{ raftwood_environment }}"
+      register: raftwood_expected
+      changed_when: false
+      failed_when:
+        - raftwood_expected.rc != 0
+        - raftwood_expected.stderr is not search('level-too-low|feature level')
+        - raftwood_expected.rc != 2 or raftwood_backup_upload is truthy or 'maximum age' in raftwood_expected.stderr
+
+    - name: Make the directory of backups
+      ansible.builtin.file:
+        path: "{{ raftwood_backup_directory }}"
+        state: directory
+        owner: root
+        group: root
+        mode: "0700"
+
+    - name: Write the job
+      ansible.builtin.template:
+        src: backup-job.j2
+        dest: /etc/raftwood/backup-job
+        owner: root
+        group: root
+        mode: "0600"
+      no_log: true
+      diff: false
+
+    - name: Write its units
+      ansible.builtin.template:
+        src: "{{ item }}.j2"
+        dest: /etc/systemd/system/{{ item }}
+        owner: root
+        group: root
+        mode: "0644"
+      loop:
+        - raftwood-backup.service
+        - raftwood-backup.timer
+      register: raftwood_backup_units
+
+    - name: Start the timer
+      ansible.builtin.systemd:
+        name: raftwood-backup.timer
+        state: "{{ 'restarted' if raftwood_backup_units.changed else 'started' }}"
+        enabled: true
+        daemon_reload: true
+      when: not ansible_check_mode
+
+- name: Do without the timer
+  when: inventory_hostname not in raftwood_timer_hosts
+  block:
+    - name: Remove the timer
+      ansible.builtin.include_tasks: no-backup.yml
+
+    # An older cluster expects none anyway. After any other failure, the alert's runbook entry has this command.
+    - name: Tell the cluster to expect no backups
+      ansible.builtin.command:
+        argv: ["{{ raftwood_program }}", backup, expect, "0", -e, "{{ raftwood_endpoints }}"]
+      environment: "{{ raftwood_environment }}"
+      register: raftwood_unexpected
+      changed_when: raftwood_unexpected.rc == 0
+      failed_when: false
+      when:
+        - raftwood_timer.stat.exists
+        - groups['raftwood'] | map('extract', hostvars) | map(attribute='raftwood_backup_schedule', default='') | select | list == []
