@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,48 @@ class SplitBackupTest {
     List<String> one = restored(backup, 1);
     assertWhole(one, before, acknowledged);
     assertThat(restored(backup, 4)).isEqualTo(one);
+  }
+
+  @Test
+  void splitsAndRestoresKeepWhetherDatabase0IsRedisAlone() throws Exception {
+    int port = FreePorts.take(1).get(0);
+    Path unmarked = directory.resolve("unmarked.backup");
+    Path marked = directory.resolve("marked.backup");
+    try (Cluster source = withRedis("source", port);
+        RespClient redis = new RespClient(port)) {
+      CommandsHere commands = new CommandsHere(source);
+      redis.ask("MSET", "a", "1", "zz", "1");
+      new Splits(source).at(512);
+      commands.run("backup save " + unmarked).ok();
+      assertThat(redis.ask("FLUSHDB")).isEqualTo("+OK\r\n");
+
+      commands.run("kv put zz 1").ok();
+      new Splits(source).at(768);
+      commands.run("backup save " + marked).ok();
+      assertThat(
+              JSON.parseObject(commands.run("backup inspect " + marked).ok())
+                  .getList("groups", JSONObject.class))
+          .map(group -> group.getBoolean("redisAlone"))
+          .containsExactly(true, false, false);
+    }
+    assertThat(flushAfterRestore(unmarked)).isEqualTo("+OK\r\n");
+    assertThat(flushAfterRestore(marked)).contains("redis.allow-flush");
+  }
+
+  private String flushAfterRestore(Path backup) throws IOException {
+    int port = FreePorts.take(1).get(0);
+    try (Cluster target = withRedis("from-" + backup.getFileName(), port);
+        RespClient redis = new RespClient(port)) {
+      new CommandsHere(target).run("backup restore " + backup).ok();
+      assertThat(redis.ask("EXISTS", "zz")).isEqualTo(":1\r\n");
+      return redis.ask("FLUSHDB");
+    }
+  }
+
+  private Cluster withRedis(String name, int port) throws IOException {
+    return EmbeddedCluster.start(
+        ClusterSpec.calm().withNodes(1).withDataGroups(1).with("redis.port", "" + port),
+        Files.createDirectory(directory.resolve(name)));
   }
 
   private static String taggedLines() {

@@ -2,6 +2,7 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.KvLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -11,8 +12,9 @@ import java.util.function.IntPredicate;
  *
  * @param ifRedisAlone the default flush of database 0: a marked group refuses it, and it spares the
  *     checkpoints of {@code import --follow}
+ * @param eventsMax the group's share of {@link KvLimits#FLUSH_EVENTS_MAX}
  */
-public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
+public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int eventsMax) {
   /** The family of flushes in log entries. As a query, a flush asks whether it would be refused. */
   public static final int FAMILY = 11;
 
@@ -22,12 +24,27 @@ public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
           f ->
               new FlushCommand(
                   f.field(FlushCommand::databases, DatabaseSet.LAYOUT),
-                  f.flag(FlushCommand::ifRedisAlone)));
+                  f.flag(FlushCommand::ifRedisAlone),
+                  f.count(FlushCommand::eventsMax, 0, KvLimits.FLUSH_EVENTS_MAX)));
 
   public FlushCommand {
     if (ifRedisAlone && !databases.equals(DatabaseSet.of(0))) {
       throw new IllegalArgumentException("only database 0 is shared, not " + databases);
     }
+  }
+
+  /** The flush of a single group. */
+  public FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
+    this(databases, ifRedisAlone, KvLimits.FLUSH_EVENTS_MAX);
+  }
+
+  /**
+   * This flush for one of several {@code groups}, whose events share a budget on each node. A group
+   * may report its {@code keys}, and an equal part of the spare room, since writes go on.
+   */
+  public FlushCommand shared(long keys, long allKeys, int groups) {
+    long spare = eventsMax - allKeys;
+    return new FlushCommand(databases, ifRedisAlone, spare < 0 ? 0 : (int) (keys + spare / groups));
   }
 
   /**
@@ -61,13 +78,16 @@ public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
    *
    * @param index the log has no command between here and the flush's entry; 0 if nothing was done.
    *     A retry has a later entry, but this result
+   * @param keys to a query: how many the flush would remove; else 0
    */
-  public record Result(Status status, long index) {
+  public record Result(Status status, long index, long keys) {
     public static final Layout<Result> LAYOUT =
         Layout.inFormat(
             1,
             f ->
                 new Result(
-                    f.oneOf(Result::status, List.of(Status.values())), f.counter(Result::index)));
+                    f.oneOf(Result::status, List.of(Status.values())),
+                    f.counter(Result::index),
+                    f.counter(Result::keys)));
   }
 }

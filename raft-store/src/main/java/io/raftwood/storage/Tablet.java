@@ -68,6 +68,14 @@ public interface Tablet extends StorageView, AutoCloseable {
     return 0;
   }
 
+  /** Bytes on disk of the ranges deleted since {@link #compactDeletedRanges} or the opening. */
+  default long deletedRangeBytes() {
+    return 0;
+  }
+
+  /** Frees those ranges, and leaves the files of other keys alone. May take long. */
+  default void compactDeletedRanges() {}
+
   /** The outcome of one step of a reclaim. */
   enum Reclaim {
     /** The reclaim is complete. The next step begins another. */

@@ -7,6 +7,7 @@ import io.raftwood.change.ChangeType;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.FollowCheckpoints;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Catalogues;
@@ -58,12 +59,19 @@ public final class DatabaseFlush {
           new KeyRange(ObjectKeys.heads(SlotRange.ALL).from(), Keyspace.ELEMENT.range().to()));
 
   private final ApplyContext group;
-  private final FlushedKeys flushed = new FlushedKeys();
+  private final FlushedKeys flushed;
+  private final FlushedKeys unshared;
   private final Map<Bytes, RecordRow> spared = new TreeMap<>();
   private long rowsLeft = SINGLE_ROWS_MAX;
   private long bytesLeft = SINGLE_BYTES_MAX;
 
-  public DatabaseFlush(ApplyContext group) {
+  /** A flush that reports up to {@code eventsMax} keys one by one. */
+  public DatabaseFlush(ApplyContext group, int eventsMax) {
+    this.flushed = new FlushedKeys(eventsMax);
+    this.unshared =
+        eventsMax == KvLimits.FLUSH_EVENTS_MAX
+            ? flushed
+            : new FlushedKeys(KvLimits.FLUSH_EVENTS_MAX);
     this.group = group;
   }
 
@@ -100,7 +108,9 @@ public final class DatabaseFlush {
       return true;
     }
     boolean besideTables = number == 0 && hasTables();
-    Optional<List<FlushedKeys.Key>> keys = flushed.list(database, number == 0);
+    // Pages report every key too, and might never shrink the database to the group's share.
+    FlushedKeys lister = besideTables ? unshared : flushed;
+    Optional<List<FlushedKeys.Key>> keys = lister.list(database, number == 0);
     if (keys.isPresent()) {
       keys.get().forEach(key -> forget(database, key, besideTables));
     } else if (besideTables) {

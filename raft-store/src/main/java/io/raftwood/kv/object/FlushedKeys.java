@@ -2,6 +2,7 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ForeignRows;
@@ -24,8 +25,6 @@ import java.util.function.BiConsumer;
 
 /** Lists the keys that one flush removes, in all its databases as many as a watch history holds. */
 final class FlushedKeys {
-  private static final int KEYS_MAX = 100_000;
-
   /** Less than the smallest ring of events. */
   private static final long BYTES_MAX = 12L << 20;
 
@@ -35,8 +34,13 @@ final class FlushedKeys {
   /** A listed key takes about so many times as much heap as its event. */
   private static final int HEAP_FACTOR = 4;
 
-  private long keysLeft = KEYS_MAX;
-  private long bytesLeft = BYTES_MAX;
+  private long keysLeft;
+  private long bytesLeft;
+
+  FlushedKeys(int keysMax) {
+    keysLeft = keysMax;
+    bytesLeft = BYTES_MAX * keysMax / KvLimits.FLUSH_EVENTS_MAX;
+  }
 
   /**
    * A string or object, expired or not.

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.object.DatabaseFlush;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
@@ -33,7 +34,7 @@ public final class FlushMachine implements Machine {
     if (isRefused(command, context.batch())) {
       return result(Status.SHARED, 0);
     }
-    DatabaseFlush flush = new DatabaseFlush(context);
+    DatabaseFlush flush = new DatabaseFlush(context, command.eventsMax());
     if (command.ifRedisAlone() && !flush.spareCheckpoints()) {
       return result(Status.TOO_MANY_SPARED, 0);
     }
@@ -60,14 +61,18 @@ public final class FlushMachine implements Machine {
   }
 
   private static Bytes result(Status status, long index) {
-    return Result.LAYOUT.encode(new Result(status, index));
+    return Result.LAYOUT.encode(new Result(status, index, 0));
   }
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    return result(
-        isRefused(FlushCommand.LAYOUT.decode(query), context.view()) ? Status.SHARED : Status.DONE,
-        0);
+    FlushCommand command = FlushCommand.LAYOUT.decode(query);
+    long keys =
+        command.databases().numbers().stream()
+            .mapToLong(database -> Databases.size(database, context.view()))
+            .sum();
+    return Result.LAYOUT.encode(
+        new Result(isRefused(command, context.view()) ? Status.SHARED : Status.DONE, 0, keys));
   }
 
   @Override

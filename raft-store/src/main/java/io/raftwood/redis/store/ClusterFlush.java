@@ -21,6 +21,7 @@ import io.raftwood.redis.RedisReply;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 
 /** Sends one client's flush to all groups of its databases at once, and flushes no slot twice. */
@@ -40,10 +42,12 @@ final class ClusterFlush {
   private final GroupClient client;
   private final KvGroups groups;
   private final FlushCommand command;
-  private final Bytes payload;
   private final List<DatabaseClient> databases;
   private final Map<String, Long> indexes = new ConcurrentHashMap<>();
   private final Queue<SlotRange> flushed = new ConcurrentLinkedQueue<>();
+
+  /** The number of keys by each group's first slot; empty if they were not asked. */
+  private final NavigableMap<Integer, Long> sizes = new ConcurrentSkipListMap<>();
 
   /** All but those of a split, after which the flush goes on. */
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -61,7 +65,6 @@ final class ClusterFlush {
   ClusterFlush(GroupClient client, KvGroups all, FlushCommand command) {
     this.client = client;
     this.command = command;
-    payload = FlushCommand.LAYOUT.encode(command);
     databases =
         command.databases().numbers().stream()
             .map(number -> new DatabaseClient(number, client, all))
@@ -80,7 +83,7 @@ final class ClusterFlush {
             Optional.empty(),
             options.executor());
     CompletableFuture<Void> asked =
-        command.ifRedisAlone()
+        command.ifRedisAlone() || groups.groups().size() > 1
             ? inAllGroups(current, this::ask)
             : CompletableFuture.completedFuture(null);
     return asked
@@ -127,11 +130,27 @@ final class ClusterFlush {
 
   private CompletableFuture<Void> ask(KvGroups.Group group, RequestOptions options) {
     return client
-        .read(group.slots().from(), new Query(FlushCommand.FAMILY, payload), options)
-        .thenAccept(done -> noteRefusal(Result.LAYOUT.decode(done.value()).status()));
+        .read(
+            group.slots().from(),
+            new Query(FlushCommand.FAMILY, FlushCommand.LAYOUT.encode(command)),
+            options)
+        .thenAccept(
+            done -> {
+              Result result = Result.LAYOUT.decode(done.value());
+              noteRefusal(result.status());
+              sizes.put(group.slots().from(), result.keys());
+            });
+  }
+
+  /** A group that was split off meanwhile gets as much as its parent. */
+  private FlushCommand shareOf(KvGroups.Group group) {
+    Map.Entry<Integer, Long> own = sizes.floorEntry(group.slots().from());
+    long all = sizes.values().stream().mapToLong(Long::longValue).sum();
+    return own == null ? command : command.shared(own.getValue(), all, sizes.size());
   }
 
   private CompletableFuture<Void> flush(KvGroups.Group group, RequestOptions options) {
+    Bytes payload = FlushCommand.LAYOUT.encode(shareOf(group));
     return StepLoop.run(
         () ->
             client

@@ -296,7 +296,7 @@ final class CommittedRows {
     gaps.endWrite();
     if (!changes.deletedRanges().isEmpty()) {
       owner = cache.owner();
-      garbage.rangeDeleted();
+      changes.deletedRanges().forEach(garbage::rangeDeleted);
       // Iterators seek past the covered rows of older files, but step over those of the memtable.
       db.flush(shared.relieving());
     }

@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Tablet.Reclaim;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ final class DeletedSpace {
   private final BlobPolicy blobs;
   private final Compactions compactions;
   private final DeletedBlobs deletedBlobs;
+  private final DeletedRanges deletedRanges;
   private final Function<Boolean, ReclaimPass> passes;
   private KeySample sample = new KeySample();
   private final TableSample tables;
@@ -50,6 +52,7 @@ final class DeletedSpace {
     this.blobs = blobs;
     this.compactions = compactions;
     deletedBlobs = new DeletedBlobs(db);
+    deletedRanges = new DeletedRanges(db, compactions);
     tables = new TableSample(db);
     passes =
         full -> new ReclaimPass(db, blobs, compactions, pieceBytes, full, tables.hasSurvivors());
@@ -72,11 +75,28 @@ final class DeletedSpace {
   }
 
   /** Rows were deleted whose keys are unknown, so only samples of the files can find them. */
-  void rangeDeleted() {
+  void rangeDeleted(KeyRange range) {
+    deletedRanges.add(range);
+    resample();
+  }
+
+  private void resample() {
     tables.invalidate();
     deletedBlobs.reset();
     // A new number each time, so that a sample in progress does not count.
     earlierBlobs.updateAndGet(bytes -> Math.min(bytes, 0) - 1);
+  }
+
+  /** What deleted ranges took. Blob files have no order, so all their garbage counts. */
+  long rangeBytes() throws RocksDBException {
+    return deletedRanges.isEmpty() ? 0 : deletedRanges.tableBytes() + inBlobs();
+  }
+
+  void compactRanges() throws RocksDBException {
+    synchronized (freeing) {
+      deletedRanges.compact();
+      resample();
+    }
   }
 
   /** Bytes that could be freed, estimated. Reads samples of the files. */

@@ -230,6 +230,21 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
+  public long deletedRangeBytes() {
+    return using("measure", garbage::rangeBytes);
+  }
+
+  @Override
+  public void compactDeletedRanges() {
+    using(
+        "compact",
+        () -> {
+          garbage.compactRanges();
+          return true;
+        });
+  }
+
+  @Override
   public Reclaim freeUseless() {
     return using(
         "compact",

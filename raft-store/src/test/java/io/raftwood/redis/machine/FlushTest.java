@@ -117,9 +117,9 @@ class FlushTest {
 
   @Test
   void theFormatsAreFixedAndFullDisksTakeItFromLevelEight() {
-    assertThat(flush(3).payload()).isEqualTo(Bytes.fromHex("01000800"));
-    assertThat(Result.LAYOUT.encode(new Result(Status.UNFINISHED, 7)))
-        .isEqualTo(Bytes.fromHex("010107"));
+    assertThat(flush(3).payload()).isEqualTo(Bytes.fromHex("01000800a08d06"));
+    assertThat(Result.LAYOUT.encode(new Result(Status.UNFINISHED, 7, 0)))
+        .isEqualTo(Bytes.fromHex("01010700"));
     assertThat(new FlushMachine().commandLevel(flush(3).payload())).isEqualTo(8);
     assertThat(new FlushMachine().adds(flush(3).payload())).isFalse();
   }
@@ -197,7 +197,7 @@ class FlushTest {
             flush(3).payload());
     Bytes first = redis.apply(keyed);
     assertThat(Result.LAYOUT.decode(first))
-        .isEqualTo(new Result(Status.DONE, redis.applier().position().index()));
+        .isEqualTo(new Result(Status.DONE, redis.applier().position().index(), 0));
     call(3, "set later v");
 
     assertThat(redis.apply(keyed)).isEqualTo(first);
@@ -259,6 +259,20 @@ class FlushTest {
 
     assertThat(call(new ReplicatedRedisStore(old, old, database -> database != 0), flush))
         .isEqualTo(RedisErrors.flushRefusal(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, false, 6", "100001, false, 1", "100001, true, 6"})
+  void theKeysOfAllGroupsDecideWhetherItIsLarge(long allKeys, boolean tables, int reported) {
+    if (tables) {
+      redis.apply(new KvCommand.Put(FIELD, Bytes.of(1), 0, 0));
+    }
+    fill(0, false);
+    listen();
+    FlushCommand share = new FlushCommand(DatabaseSet.of(0), true).shared(6, allKeys, 16);
+    redis.apply(Command.of(FlushCommand.FAMILY, FlushCommand.LAYOUT.encode(share)));
+    assertThat(events).hasSize(reported);
+    assertThat(size(0)).isZero();
   }
 
   @Test

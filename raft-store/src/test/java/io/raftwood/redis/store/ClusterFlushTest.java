@@ -3,6 +3,8 @@ package io.raftwood.redis.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeRing;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.DatabaseSet;
@@ -58,6 +60,25 @@ class ClusterFlushTest {
   private CompletableFuture<ClusterFlush.Outcome> flush() {
     return new ClusterFlush(client, groups, new FlushCommand(DatabaseSet.of(0), true))
         .run(TestOptions.INLINE);
+  }
+
+  /** Either group's names would fit the budget of events, but not those of both. */
+  @Test
+  void groupsShareTheBudgetOfEvents() {
+    for (int i = 0, left = 220; left > 0; i++) {
+      String name = (char) ('a' + i % 26) + "n".repeat(60_000 + i);
+      if (SlotRule.WHOLE_NAME.slotOf(Bytes.utf8(name)) / 512 == left % 2) {
+        groups.call(0, "set", name, "v");
+        left--;
+      }
+    }
+    ChangeRing events = groups.eventsOf("data-1");
+    ChangePosition before = events.end();
+
+    assertThat(flush().join().reply()).isEqualTo(RedisReply.OK);
+
+    assertThat(events.walk(before)).get().matches(it -> it.next() && it.change().isFlushMarker());
+    assertThat(groups.call(0, "dbsize")).isEqualTo(new RedisReply.Number(0));
   }
 
   @Test

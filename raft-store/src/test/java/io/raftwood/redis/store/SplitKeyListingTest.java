@@ -41,11 +41,11 @@ class SplitKeyListingTest {
   @ParameterizedTest
   @MethodSource("rules")
   void aFlushLeavesNothingWheneverAGroupSplits(SlotRule rule) {
-    for (int request = 0; request < 4; request++) {
+    for (int request = 0; request < 8; request++) {
       InMemoryShards groups = new InMemoryShards(rule);
       fill(groups, 100);
       groups.split(512);
-      groups.splitAfter(request % 2, request < 2 ? 200 : 700);
+      groups.splitAfter(request % 4, request < 4 ? 200 : 700);
 
       assertThat(groups.call(DATABASE, "FLUSHDB")).isEqualTo(RedisReply.OK);
       assertThat(groups.groups()).hasSize(3);

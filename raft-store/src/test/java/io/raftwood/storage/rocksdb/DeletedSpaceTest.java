@@ -146,6 +146,27 @@ class DeletedSpaceTest {
   }
 
   @Test
+  void aDeletedRangeIsCompactedByItself() {
+    put(0, 2000, 10_000);
+    tablet.flush();
+    freeAll();
+    long before = tablet.figures().diskBytes();
+    StorageBatch batch = tablet.newBatch();
+    batch.deleteRange(KeyRange.of(key(100), key(350)));
+    tablet.commit(batch);
+    put(200, 1, 1);
+    tablet.flush();
+    assertThat(tablet.deletedRangeBytes()).isBetween(2 * MIB, 3 * MIB);
+
+    tablet.compactDeletedRanges();
+
+    assertThat(tablet.deletedRangeBytes()).isZero();
+    assertThat(tablet.figures().diskBytes()).isLessThan(before - 2 * MIB);
+    assertThat(tablet.get(key(200))).isPresent();
+    assertThat(tablet.get(key(350))).isPresent();
+  }
+
+  @Test
   void valuesThatGrowLeaveNothingToFree() {
     put(0, 2000, 4);
     tablet.freeUseless();

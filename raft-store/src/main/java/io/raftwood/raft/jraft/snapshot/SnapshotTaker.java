@@ -119,13 +119,32 @@ public final class SnapshotTaker {
     onFlushed(
         done,
         present -> {
-          if (isReclaimDue(present, workLimit)) {
-            Executor thread = workLimit == Cleanup.PROMPT ? threads.prompt() : threads.reclaims();
-            on(thread, done, same -> reclaim(same, workLimit, done));
+          if (workLimit != Cleanup.PROMPT && areRangesDue(present, workLimit)) {
+            on(
+                threads.reclaims(),
+                done,
+                same -> {
+                  same.compactDeletedRanges();
+                  reclaimIfDue(same, workLimit, done);
+                });
           } else {
-            snapshot(workLimit, done);
+            reclaimIfDue(present, workLimit, done);
           }
         });
+  }
+
+  /** Their compaction rewrites little else, so their share of the tablet does not matter. */
+  private static boolean areRangesDue(Tablet present, Cleanup workLimit) {
+    return workLimit != Cleanup.COMPLETE && present.deletedRangeBytes() >= workLimit.bytesMin;
+  }
+
+  private void reclaimIfDue(Tablet present, Cleanup workLimit, Closure done) {
+    if (isReclaimDue(present, workLimit)) {
+      Executor thread = workLimit == Cleanup.PROMPT ? threads.prompt() : threads.reclaims();
+      on(thread, done, same -> reclaim(same, workLimit, done));
+    } else {
+      snapshot(workLimit, done);
+    }
   }
 
   /** Begins a snapshot that waits for no compaction; the waste that it finds is left for later. */
@@ -133,7 +152,9 @@ public final class SnapshotTaker {
     onFlushed(
         done,
         present -> {
-          wasteful = workLimit.pays(present.uselessBytes(), present.figures().diskBytes());
+          wasteful =
+              workLimit.pays(present.uselessBytes(), present.figures().diskBytes())
+                  || areRangesDue(present, workLimit);
           snapshot(Cleanup.NONE, done);
         });
   }
@@ -193,7 +214,7 @@ public final class SnapshotTaker {
     long disk = present.figures().diskBytes();
     long stored = storedBytes.getAsLong();
     long useless = present.uselessBytes() + Math.max(0, stored - disk);
-    wasteful = workLimit.pays(useless, Math.max(disk, stored));
+    wasteful = workLimit.pays(useless, Math.max(disk, stored)) || areRangesDue(present, workLimit);
   }
 
   private void onFlushed(Closure failed, Consumer<Tablet> work) {

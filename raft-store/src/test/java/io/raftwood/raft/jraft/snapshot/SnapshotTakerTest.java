@@ -22,6 +22,7 @@ class SnapshotTakerTest {
   private static final long MIB = 1 << 20;
 
   private long useless;
+  private long inRanges;
   private long stored;
   private long disk = 100 * MIB;
   private Executor reclaims = Runnable::run;
@@ -61,6 +62,21 @@ class SnapshotTakerTest {
     steps.clear();
     taker.take(Cleanup.THOROUGH, this::replied);
     assertThat(steps).containsExactly("flush", "free", "snapshot");
+  }
+
+  @Test
+  void deletedRangesAreFreedWhateverTheirShareAndWithoutRewritingTheRest() {
+    SnapshotTaker taker = taker(() -> {});
+    inRanges = 15 * MIB;
+    taker.flush(Cleanup.USUAL);
+    assertThat(taker.isWasteful()).isFalse();
+    inRanges = 16 * MIB;
+    useless = inRanges;
+    taker.flush(Cleanup.USUAL);
+    assertThat(taker.isWasteful()).isTrue();
+    taker.take(Cleanup.THOROUGH, this::replied);
+    assertThat(steps).containsExactly("ranges", "snapshot");
+    assertThat(taker.isWasteful()).isFalse();
   }
 
   @Test
@@ -173,6 +189,14 @@ class SnapshotTakerTest {
                       steps.add("free");
                       useless = 0;
                       return results.isEmpty() ? Reclaim.DONE : results.remove();
+                    }
+                    case "deletedRangeBytes" -> {
+                      return inRanges;
+                    }
+                    case "compactDeletedRanges" -> {
+                      steps.add("ranges");
+                      useless -= inRanges;
+                      inRanges = 0;
                     }
                     case "uselessBytes" -> {
                       return useless;
