@@ -118,6 +118,8 @@ public enum Feature {
   SHARED_MARK(8),
   /** A flush is one command in each group; database 0 has one by default while it is unmarked. */
   ATOMIC_FLUSH(8),
+  /** The result of a script, or of a step of a transaction, tells what it has flushed. */
+  FLUSH_REPORTS(8),
 
   /** A forwarded query can ask to be declined if it misses the caches. */
   CACHED_QUERIES(8),

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,6 +22,7 @@ import java.util.function.LongConsumer;
  *     fails with {@code SlotsMovedException} if its group has split since; any other request
  *     follows its slot
  * @param origins is told the {@link RetryKey#origin} of a write before that is sent
+ * @param flushes is told of the request's flushes, by group, before its future completes
  */
 public record RequestOptions(
     ReadConsistency consistency,
@@ -30,7 +32,8 @@ public record RequestOptions(
     Executor executor,
     Optional<Bundle> bundle,
     OptionalInt plannedAt,
-    LongConsumer origins) {
+    LongConsumer origins,
+    BiConsumer<String, FlushReport> flushes) {
   /** Options of a request that follows its slot. */
   public RequestOptions(
       ReadConsistency consistency,
@@ -47,7 +50,8 @@ public record RequestOptions(
         executor,
         bundle,
         OptionalInt.empty(),
-        origin -> {});
+        origin -> {},
+        (group, report) -> {});
   }
 
   /** Options of a request without a bundle. */
@@ -70,19 +74,28 @@ public record RequestOptions(
         executor,
         Optional.empty(),
         plannedAt,
-        origins);
+        origins,
+        flushes);
   }
 
   /** These options with another deadline. */
   public RequestOptions until(Deadline end) {
     return new RequestOptions(
-        consistency, staleFallback, end, idempotencyKey, executor, bundle, plannedAt, origins);
+        consistency,
+        staleFallback,
+        end,
+        idempotencyKey,
+        executor,
+        bundle,
+        plannedAt,
+        origins,
+        flushes);
   }
 
   /** These options with another idempotency key. */
   public RequestOptions withKey(Optional<Bytes> key) {
     return new RequestOptions(
-        consistency, staleFallback, deadline, key, executor, bundle, plannedAt, origins);
+        consistency, staleFallback, deadline, key, executor, bundle, plannedAt, origins, flushes);
   }
 
   /** These options for a client that wants to recognize the events of its own write. */
@@ -95,6 +108,21 @@ public record RequestOptions(
         executor,
         bundle,
         plannedAt,
+        listener,
+        flushes);
+  }
+
+  /** These options for a request whose flushes are recorded. */
+  public RequestOptions withFlushes(BiConsumer<String, FlushReport> listener) {
+    return new RequestOptions(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        plannedAt,
+        origins,
         listener);
   }
 
@@ -108,6 +136,7 @@ public record RequestOptions(
         executor,
         bundle,
         OptionalInt.of(slotEpoch),
-        origins);
+        origins,
+        flushes);
   }
 }

@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.kv.KvStore;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.SlowLog;
 import io.raftwood.server.client.port.SharedContext;
@@ -44,6 +45,7 @@ record HttpContext(
     AccessControl access,
     CrossSiteGuard crossSite,
     SlowLog slow,
+    AuditLog audit,
     RequestSampler sampler,
     AtomicBoolean draining) {
   /** The response to {@code TRACE} and {@code CONNECT}; it lists the allowed methods. */
@@ -63,6 +65,7 @@ record HttpContext(
         new AccessControl(shared.access()),
         crossSite,
         shared.slow(),
+        shared.audit(),
         shared.sampler(),
         shared.draining());
   }

@@ -96,6 +96,7 @@ public final class HttpEndpoint {
             new AccessControl(shared.access()),
             new CrossSiteGuard(settings.access().names()),
             shared.slow(),
+            shared.audit(),
             shared.sampler(),
             shared.draining());
     this.opener = opener(context);
@@ -207,6 +208,7 @@ public final class HttpEndpoint {
     passwords.stop();
     shared.ports().stop();
     shared.ports().awaitStopped();
+    shared.audit().summarize();
     buffers.close();
     return clean;
   }

@@ -119,6 +119,7 @@ final class OpenRequest
     }
     query = target.get().query();
     route = context.route(exchange, target.get().path());
+    usage.routed(route, query);
     // Links of other sites may lead to the console, whose files hold no data.
     Optional<Reply> foreign =
         route.family() == OutcomeGroup.CONSOLE
@@ -335,6 +336,7 @@ final class OpenRequest
 
   @Override
   public void respond(Reply reply) {
+    usage.decided(reply.outcome());
     if (phase == Phase.STREAMING || phase == Phase.WRITING || phase == Phase.DONE) {
       return;
     }
@@ -406,7 +408,10 @@ final class OpenRequest
 
   private void checkAsking(long now) {
     if (!memory.isMissing()) {
-      respondIf(clock.isStoreOverdue(now), route.takenTooLong());
+      if (clock.isStoreOverdue(now)) {
+        usage.decided(Outcome.OUTCOME_UNKNOWN);
+        respond(Reply.of(route.takenTooLong()));
+      }
     } else if (clock.isOverdue(now)) {
       respond(Reply.of(Outcome.OVERLOADED));
     } else if (memory.hasCome() && !refuseIfRevoked()) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
+import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.top.Cost;
 import io.raftwood.top.Requester;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** What one request has used, and for whom: for the sampler and the slow log. */
+/** What one request has used, and for whom: for the sampler, the slow log and the audit log. */
 final class RequestUsage {
   private final HttpContext context;
   private final HttpServerExchange exchange;
@@ -23,16 +24,37 @@ final class RequestUsage {
   private long bytesOut;
   private int keys;
   private Subject key;
+  private Optional<AuditedRequest> audited = Optional.empty();
 
   RequestUsage(HttpContext context, HttpServerExchange exchange) {
     this.context = context;
     this.exchange = exchange;
   }
 
+  void routed(Route route, RawQuery query) {
+    // A copy that refuses the request's method has lost its own.
+    if (AuditedRequest.needsAdmin(route)
+        && AuditedRequest.covers(context.routes().find(route.path()))) {
+      audited =
+          Optional.of(
+              new AuditedRequest(context.audit(), route, query, exchange.getSourceAddress()));
+    }
+  }
+
+  /** Only the first outcome counts. */
+  void decided(Outcome outcome) {
+    if (audited.isPresent()) {
+      audited.get().ended(outcome);
+    }
+  }
+
   /** A name that nobody has checked may be another user's, or a misplaced password. */
   void judged(Route route, Outcome verdict) {
     identified =
         route.access() != Access.FREE && (verdict == Outcome.OK || verdict == Outcome.FORBIDDEN);
+    if (audited.isPresent()) {
+      audited.get().judged(requester(route).user(), verdict);
+    }
   }
 
   void uses(DatabaseSet databases) {
@@ -58,6 +80,8 @@ final class RequestUsage {
 
   /** The request has taken {@code nanos}, and ended at {@code now}. */
   void ended(Route route, long nanos, long now) {
+    // A change goes on if its connection closes before the response.
+    decided(Outcome.OUTCOME_UNKNOWN);
     long weight = context.sampler().draw(now, bytesIn + bytesOut, nanos);
     if (weight > 0 && !carriesRedis(route)) {
       context

@@ -94,6 +94,7 @@ public final class Logging {
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(level);
     root.addAppender(appender(context, config));
+    context.addTurboFilter(new AuditLogFilter());
     if (level.isGreaterOrEqual(Level.INFO)) {
       for (String name : QUIET) {
         context.getLogger(name).setLevel(higher(level, Level.WARN));

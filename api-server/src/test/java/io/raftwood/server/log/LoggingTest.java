@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LogConfig;
 import io.raftwood.server.config.SettingValues;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LoggingTest {
 
@@ -55,6 +58,23 @@ class LoggingTest {
 
     assertThat(lines).hasSize(1);
     assertThat(lines.get(0)).startsWith("{").endsWith("}").contains("a\\nb 1");
+  }
+
+  @ParameterizedTest
+  @EnumSource(LogConfig.Format.class)
+  void noLevelOrLimitDropsALineOfTheAuditLog(LogConfig.Format format) throws IOException {
+    List<String> lines =
+        logged(
+            format,
+            context -> {
+              var audit = context.getLogger(AuditLog.class);
+              assertThat(new LogLevels(context).set(audit.getName(), Optional.of("off"))).isTrue();
+              for (int i = 0; i < 50; i++) {
+                audit.info("name={}%0A");
+              }
+            });
+
+    assertThat(lines).hasSize(50).allMatch(line -> line.contains("name={}%0A"));
   }
 
   @Test

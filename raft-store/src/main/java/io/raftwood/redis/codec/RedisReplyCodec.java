@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.FlushReport;
 import io.raftwood.redis.EncodedReplies;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
@@ -11,6 +12,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Command and query results of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
@@ -27,6 +29,7 @@ public final class RedisReplyCodec {
   private static final int SHAPED = 8;
   private static final int NO_ARRAY = 9;
   private static final int RESP3 = 10;
+  private static final int FLUSH_REPORT = 127;
 
   /** How deep arrays stand within each other, at most. */
   private static final int DEPTH_MAX = RedisLimits.REPLY_DEPTH_MAX;
@@ -73,9 +76,38 @@ public final class RedisReplyCodec {
    */
   public static RedisReply decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);
-    RedisReply reply = read(bytes, reader, RedisFields.readTag(reader), DEPTH_MAX);
+    int tag = RedisFields.readTag(reader);
+    if (tag == FLUSH_REPORT) {
+      readReport(reader);
+      tag = RedisFields.readTag(reader);
+    }
+    RedisReply reply = read(bytes, reader, tag, DEPTH_MAX);
     reader.expectEnd();
     return reply;
+  }
+
+  /** Puts {@code report} ahead of an encoded reply; {@link #decode} skips it. */
+  public static Bytes withReport(FlushReport report, Bytes reply) {
+    return new ByteWriter()
+        .u8(RedisFields.FORMAT)
+        .u8(FLUSH_REPORT)
+        .u16(report.flushed())
+        .u16(report.refused())
+        .u64(report.index())
+        .toBytes()
+        .concat(reply);
+  }
+
+  /** The report ahead of an encoded reply, if it has one. */
+  public static Optional<FlushReport> report(Bytes bytes) {
+    ByteReader reader = new ByteReader(bytes);
+    return RedisFields.readTag(reader) == FLUSH_REPORT
+        ? Optional.of(readReport(reader))
+        : Optional.empty();
+  }
+
+  private static FlushReport readReport(ByteReader reader) {
+    return new FlushReport(reader.u16(), reader.u16(), reader.u64());
   }
 
   private static List<RedisReply> readList(Bytes bytes, ByteReader reader, int depthLeft) {

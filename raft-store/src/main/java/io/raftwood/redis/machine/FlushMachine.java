@@ -38,13 +38,18 @@ public final class FlushMachine implements Machine {
     if (command.ifRedisAlone() && !flush.spareCheckpoints()) {
       return result(Status.TOO_MANY_SPARED, 0);
     }
-    long index = Position.read(context.batch()).index() + 1;
+    long index = entryIndex(context.batch());
     for (int database : command.databases().numbers()) {
       if (!flush.run(database)) {
         return result(Status.UNFINISHED, index);
       }
     }
     return result(Status.DONE, index);
+  }
+
+  /** A result carries its index, since a retry gets that result from a later entry. */
+  static long entryIndex(StorageView group) {
+    return Position.read(group).index() + 1;
   }
 
   /** Whether the mark of the group with the rows {@code group} forbids {@code command}. */

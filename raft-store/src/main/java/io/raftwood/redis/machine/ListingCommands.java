@@ -65,6 +65,9 @@ final class ListingCommands {
   }
 
   private RedisReply run(RedisListing listing) {
+    if (listing instanceof RedisListing.Clear clear && has(Feature.FLUSH_REPORTS)) {
+      context.flushes().begin(clear.databases(context.database()));
+    }
     if (listing.flushesAll() && !context.allowed().isAll()) {
       return RedisErrors.FORBIDDEN_FLUSHALL;
     }
@@ -216,6 +219,9 @@ final class ListingCommands {
             writer.delete(new RedisWrite.Delete(List.of(name), true));
             return true;
           });
+    }
+    if (has(Feature.FLUSH_REPORTS)) {
+      context.flushes().done(FlushMachine.entryIndex(context.found(0).context().view()));
     }
     return RedisReply.OK;
   }

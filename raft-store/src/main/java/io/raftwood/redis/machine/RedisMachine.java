@@ -10,6 +10,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
@@ -50,6 +51,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -118,13 +120,17 @@ public final class RedisMachine implements TransactionalMachine {
     if (!context.budget().isLeft()) {
       return CROWDED;
     }
+    List<FlushReport> flushes = new ArrayList<>();
     Function<ApplyContext, RedisReply> write =
-        decode(AllowanceCodec.unmarked(command), context.level(), nextRevision);
+        decode(AllowanceCodec.unmarked(command), context.level(), nextRevision, flushes::add);
     // The steps of a large transaction share its account, and are undone together.
     RedisReply reply =
         context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write);
     expired.fields().add(context.budget().drainExpiredFields());
-    return encode(context.level(), reply);
+    Bytes result = encode(context.level(), reply);
+    return flushes.isEmpty() || isCrowded(result)
+        ? result
+        : RedisReplyCodec.withReport(flushes.get(0), result);
   }
 
   private static Bytes encode(int level, RedisReply reply) {
@@ -150,7 +156,10 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private Function<ApplyContext, RedisReply> decode(
-      Bytes command, int level, Supplier<ApplyContext> nextRevision) {
+      Bytes command,
+      int level,
+      Supplier<ApplyContext> nextRevision,
+      Consumer<FlushReport> flushes) {
     if (!InvocationCodec.isInvocation(command)) {
       Wrapped inner = unwrap(command);
       RedisWrite write = RedisWriteCodec.decode(inner.payload());
@@ -160,9 +169,13 @@ public final class RedisMachine implements TransactionalMachine {
     try {
       Invocation invocation = InvocationCodec.decode(command);
       CommandSpec spec = spec(invocation, level);
-      return context ->
-          new CommandContext(new CommandTable.AtLevel(level), invocation, context, nextRevision)
-              .run(spec, applied);
+      return context -> {
+        CommandContext run =
+            new CommandContext(new CommandTable.AtLevel(level), invocation, context, nextRevision);
+        RedisReply reply = run.run(spec, applied);
+        run.flushes().report().ifPresent(flushes);
+        return reply;
+      };
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }

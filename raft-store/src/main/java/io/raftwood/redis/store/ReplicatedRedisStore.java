@@ -407,7 +407,11 @@ public final class ReplicatedRedisStore implements GroupStore {
             ? client.write(key, Transaction.FAMILY, payload, options)
             : client.read(key, new Query(Transaction.FAMILY, payload), options);
     return result.thenApply(
-        done -> reply(done, replies.apply(TransactionCodec.result(done.value()))));
+        done -> {
+          TransactionResult decoded = TransactionCodec.result(done.value());
+          flushes.reportWithin(decoded, key, options);
+          return reply(done, replies.apply(decoded));
+        });
   }
 
   private static Replicated<RedisReply> reply(Replicated<Bytes> done, RedisReply reply) {

@@ -7,6 +7,7 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.SlowLog;
 import io.raftwood.server.client.access.Authentication;
@@ -36,6 +37,7 @@ public record SharedContext(
     ByteBudget budget,
     ByteBudget replies,
     SlowLog slow,
+    AuditLog audit,
     RequestSampler sampler,
     LongReads longReads,
     AtomicBoolean leaving,
@@ -58,6 +60,7 @@ public record SharedContext(
         account.part(settings.limits().bytesInFlightMax()),
         account.part(settings.limits().bytesInFlightMax()),
         new SlowLog(settings.slow(), System::nanoTime),
+        new AuditLog(),
         sampler,
         new LongReads(),
         new AtomicBoolean(),
@@ -74,6 +77,7 @@ public record SharedContext(
         account.part(budget.limit()),
         account.part(replies.limit()),
         new SlowLog(NEVER_SLOW, System::nanoTime),
+        audit,
         new RequestSampler(System.nanoTime()),
         longReads,
         new AtomicBoolean(),

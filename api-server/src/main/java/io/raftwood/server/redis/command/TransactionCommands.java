@@ -132,7 +132,7 @@ public final class TransactionCommands {
     reserve(session, calls);
     List<ParsedRequest> ofData = calls.stream().filter(call -> call.data().isPresent()).toList();
     // The user may have lost a role since the requests were queued.
-    ofData.forEach(call -> Refusals.requireData(session.user(), call));
+    ofData.forEach(call -> requireData(session, call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
       return CompletableFuture.completedFuture(replies(session, calls, List.of()));
     }
@@ -144,6 +144,15 @@ public final class TransactionCommands {
                 done instanceof RedisReply.Array all
                     ? replies(session, calls, all.replies())
                     : out -> out.reply(done));
+  }
+
+  private void requireData(Session session, ParsedRequest call) {
+    try {
+      Refusals.requireData(session.user(), call);
+    } catch (RedisSyntaxException e) {
+      AuditedCommand.refused(caller.shared().audit(), session, call, e.reply());
+      throw e;
+    }
   }
 
   /** The user may have lost a database since it was watched, or its {@code SELECT} was queued. */

@@ -20,10 +20,13 @@ public record TransactionRunner(
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     crossings.count("multi", calls);
-    return session
-        .tracking()
-        .store(store)
-        .execute(calls, shared.options(session.executor(), Optional.empty()))
+    return AuditedCommand.run(
+            shared.audit(),
+            session,
+            "exec",
+            calls,
+            shared.options(session.executor(), Optional.empty()),
+            options -> session.tracking().store(store).execute(calls, options))
         .thenApply(
             done -> {
               RedisReply reply =

@@ -17,6 +17,7 @@ import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
 import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.server.client.LongReads;
+import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
 import java.util.ArrayList;
@@ -161,9 +162,16 @@ final class DataRequests {
     LongReads threads = context.shared().longReads();
     RequestOptions options = context.shared().options(threads.executor(), Optional.empty());
     RedisListing listing = (RedisListing) call.data().orElseThrow();
-    return threads.start(
-        options.deadline(),
-        () -> context.dispatcher().list(listing, options, session.memory().work()::add));
+    return AuditedCommand.run(
+        context.shared().audit(),
+        session,
+        call.name(),
+        listing,
+        options,
+        own ->
+            threads.start(
+                own.deadline(),
+                () -> context.dispatcher().list(listing, own, session.memory().work()::add)));
   }
 
   private void ask(ParsedRequest call) {
@@ -186,8 +194,7 @@ final class DataRequests {
     }
     RedisTransaction looking =
         new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
-    CompletableFuture<Replicated<RedisReply>> looked =
-        RedisContext.execute(store(), looking, alone());
+    CompletableFuture<Replicated<RedisReply>> looked = execute(call.name(), looking, alone());
     result.await(looked, () -> replyWatching(call, looked));
   }
 
@@ -275,7 +282,18 @@ final class DataRequests {
 
   private CompletableFuture<Replicated<RedisReply>> execute(
       ParsedRequest call, RequestOptions options) {
-    return RedisContext.execute(store(), call.data().orElseThrow(), options);
+    return execute(call.name(), call.data().orElseThrow(), options);
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> execute(
+      String name, RedisCommand command, RequestOptions options) {
+    return AuditedCommand.run(
+        context.shared().audit(),
+        session,
+        name,
+        command,
+        options,
+        own -> RedisContext.execute(store(), command, own));
   }
 
   private ConnectionStore store() {

@@ -3,6 +3,7 @@ package io.raftwood.server.redis.connection;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -207,6 +208,7 @@ public final class RequestQueue {
               ? call.with(context.commands().get(call.name()))
               : call);
     } catch (RedisSyntaxException e) {
+      AuditedCommand.refused(context.shared().audit(), session, call, e.reply());
       if (!session.user().isRevoked()) {
         sender.send(call, e.reply());
       }
@@ -260,6 +262,7 @@ public final class RequestQueue {
   private void enqueue(ParsedRequest call) {
     Optional<RedisReply.Error> refusal = session.transaction().add(call, session.user());
     if (refusal.isPresent()) {
+      AuditedCommand.refused(context.shared().audit(), session, call, refusal.get());
       sender.send(call, refusal.get());
     } else {
       sender.queued(call);

@@ -91,7 +91,8 @@ public record ParsedRequest(
     return in(session.database()).confinedTo(session.user());
   }
 
-  private ParsedRequest in(int selected) {
+  /** This request for the database {@code selected}, without its user's rights. */
+  public ParsedRequest in(int selected) {
     return selected == database || own.isPresent()
         ? this
         : of(request, Map.of(), begunNanos, selected);

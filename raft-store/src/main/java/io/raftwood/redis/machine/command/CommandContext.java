@@ -59,6 +59,7 @@ public final class CommandContext {
   private final FullDiskScript onFullDisks = new FullDiskScript(this);
   private Optional<ApplyContext> writes;
   private boolean inScript;
+  private final FlushAttempts flushes = new FlushAttempts();
 
   /** The slots used so far, if the command can use undeclared keys. */
   private Optional<SlotSpan> touched = Optional.empty();
@@ -116,6 +117,7 @@ public final class CommandContext {
       return reply(() -> implement(spec, invocation.arguments()));
     } catch (AbortedException e) {
       undo.run();
+      flushes.undo();
       return e.reply();
     } finally {
       // However it ends, a split between these keys would make it end otherwise.
@@ -259,6 +261,10 @@ public final class CommandContext {
     if (!allowed().contains(other)) {
       throw new RefusedException(RedisErrors.forbiddenDatabase(other));
     }
+  }
+
+  public FlushAttempts flushes() {
+    return flushes;
   }
 
   public boolean mayFlush(int other) {

@@ -1,0 +1,64 @@
+package io.raftwood.server.client;
+
+import io.raftwood.bytes.Bytes;
+import java.net.InetSocketAddress;
+import java.util.HexFormat;
+
+/**
+ * A change, or an attempt at one, for the {@link AuditLog}.
+ *
+ * @param user empty unless the client has proved its name
+ * @param details {@linkplain #field fields}; never a password, a key or a value
+ * @param refused whether it is certain that nothing has changed
+ * @param before the log positions just before a flush, as {@code backup save --at} takes them; or
+ *     empty
+ */
+public record AuditEvent(
+    String user,
+    InetSocketAddress client,
+    String action,
+    String details,
+    String outcome,
+    boolean refused,
+    String before) {
+  private static final int VALUE_BYTES_MAX = 256;
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+  /**
+   * A space and {@code name=value}. Percent-encoding keeps a value from forging a field or a line.
+   */
+  public static String field(String name, Bytes value) {
+    StringBuilder text = new StringBuilder(" ").append(name).append('=');
+    for (int i = 0; i < Math.min(value.length(), VALUE_BYTES_MAX); i++) {
+      int next = value.at(i);
+      if (next > ' ' && next <= '~' && "%=\"\\".indexOf(next) < 0) {
+        text.append((char) next);
+      } else {
+        text.append('%').append(HEX.toHexDigits((byte) next));
+      }
+    }
+    return text.append(value.length() > VALUE_BYTES_MAX ? "..." : "").toString();
+  }
+
+  /** What its repetitions have in common. Refusals are alike whatever they ask for. */
+  String kind() {
+    return text(refused ? "" : details);
+  }
+
+  String line() {
+    return text(details)
+        + " port="
+        + client.getPort()
+        + (before.isEmpty() ? "" : " before=" + before);
+  }
+
+  private String text(String shown) {
+    return "action=%s%s outcome=%s%s address=%s"
+        .formatted(
+            action,
+            shown,
+            outcome,
+            field("user", Bytes.utf8(user)),
+            client.getAddress().getHostAddress());
+  }
+}

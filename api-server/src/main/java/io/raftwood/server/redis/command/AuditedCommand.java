@@ -1,0 +1,201 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
+import io.raftwood.kv.DatabaseSet;
+import io.raftwood.raft.FlushReport;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.server.client.AuditEvent;
+import io.raftwood.server.client.AuditLog;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Session;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A command that may flush, for the {@link AuditLog}. The groups report what they have flushed.
+ * Where they have not, the command and its reply tell. For one thread at a time.
+ */
+public final class AuditedCommand {
+  private static final String OK = Outcome.OK.token();
+  private static final String UNKNOWN = Outcome.OUTCOME_UNKNOWN.token();
+  private static final String PARTIAL = "partial";
+  private static final String REFUSED = "refused";
+  private static final Pattern FLUSH = Pattern.compile("flush(db|all)", Pattern.CASE_INSENSITIVE);
+
+  /** Bounds the search for {@link #FLUSH}, which an I/O thread does. */
+  private static final int SEARCHED_BYTES = 16 << 10;
+
+  private final AuditLog log;
+  private final Session session;
+  private final String name;
+  private final Map<String, Long> before = new TreeMap<>();
+  private int flushed;
+  private int refused;
+
+  private AuditedCommand(AuditLog log, Session session, String name) {
+    this.log = log;
+    this.session = session;
+    this.name = name;
+  }
+
+  /**
+   * Has {@code store} run {@code command}, which the client calls {@code name}, and logs its
+   * flushes.
+   */
+  public static CompletableFuture<Replicated<RedisReply>> run(
+      AuditLog log,
+      Session session,
+      String name,
+      RedisCommand command,
+      RequestOptions options,
+      Function<RequestOptions, CompletableFuture<Replicated<RedisReply>>> store) {
+    if (!mayFlush(command)) {
+      return store.apply(options);
+    }
+    AuditedCommand audited = new AuditedCommand(log, session, name);
+    return store
+        .apply(options.withFlushes(audited::reported))
+        .whenComplete(
+            (done, failure) -> {
+              if (failure == null) {
+                audited.replied(command, done.value());
+              } else {
+                audited.failed(command, Futures.cause(failure));
+              }
+            });
+  }
+
+  /** Logs {@code call} if it is a flush; its connection has refused it with {@code error}. */
+  public static void refused(AuditLog log, Session session, ParsedRequest call, RedisReply error) {
+    if (call.data().filter(AuditedCommand::mayFlush).isPresent()) {
+      int selected =
+          session.transaction().isOpen()
+              ? session.transaction().selected().orElse(call.database())
+              : call.database();
+      new AuditedCommand(log, session, call.name())
+          .logIntent(call.in(selected).data().orElseThrow(), outcome(error));
+    }
+  }
+
+  private static boolean mayFlush(RedisCommand command) {
+    if (command instanceof RedisTransaction transaction) {
+      return transaction.calls().stream().anyMatch(AuditedCommand::mayFlush);
+    }
+    return command.writes()
+        && (command instanceof RedisListing
+            || command.has(CommandFlag.SCRIPT)
+            || command.has(CommandFlag.ALL_KEYS)
+            || command.has(CommandFlag.ADMIN));
+  }
+
+  private static List<RedisCommand> calls(RedisCommand command) {
+    return command instanceof RedisTransaction transaction ? transaction.calls() : List.of(command);
+  }
+
+  private void reported(String group, FlushReport report) {
+    flushed |= report.flushed();
+    refused |= report.refused();
+    if (report.index() > 0 && !group.isEmpty()) {
+      before.putIfAbsent(group, report.index() - 1);
+    }
+  }
+
+  private void replied(RedisCommand command, RedisReply reply) {
+    if (flushed != 0) {
+      String positions =
+          before.entrySet().stream()
+              .map(at -> at.getKey() + "=" + at.getValue())
+              .collect(Collectors.joining(","));
+      logFlush(
+          new DatabaseSet(flushed),
+          command instanceof RedisListing ? outcome(reply) : OK,
+          positions);
+    }
+    if (refused != 0) {
+      logFlush(new DatabaseSet(refused), REFUSED, "");
+    }
+    List<RedisCommand> calls = calls(command);
+    for (int i = 0; i < calls.size(); i++) {
+      RedisCommand call = calls.get(i);
+      boolean unreported = (flushed | refused) == 0 || call.has(CommandFlag.ADMIN);
+      if (unreported && mayFlush(call) && !call.has(CommandFlag.SCRIPT)) {
+        logIntent(
+            call, outcome(reply instanceof RedisReply.Array all ? all.replies().get(i) : reply));
+      }
+    }
+  }
+
+  private void failed(RedisCommand command, Throwable cause) {
+    boolean didNothing =
+        cause instanceof RequestRefusedException
+            || cause instanceof ReplicationException known && known.certainlyNotApplied();
+    for (RedisCommand call : calls(command)) {
+      // A script that has failed with its bundle is sent again.
+      if (mayFlush(call) && !(didNothing && call.has(CommandFlag.SCRIPT))) {
+        logIntent(call, didNothing ? REFUSED : UNKNOWN);
+      }
+    }
+  }
+
+  private static String outcome(RedisReply reply) {
+    if (!(reply instanceof RedisReply.Error error)) {
+      return reply.equals(RedisReply.OK) ? OK : REFUSED;
+    }
+    return switch (error.code()) {
+      case "NOAUTH" -> Outcome.UNAUTHORIZED.token();
+      case "NOPERM" -> Outcome.FORBIDDEN.token();
+      default ->
+          error.message().startsWith(RedisErrors.partialFlush("").message()) ? PARTIAL : REFUSED;
+    };
+  }
+
+  /** Logs the flush that {@code call} names; a script names it in its text. */
+  private void logIntent(RedisCommand call, String outcome) {
+    if (call instanceof RedisListing listing) {
+      int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
+      logFlush(listing.flushesAll() ? DatabaseSet.ALL : DatabaseSet.of(selected), outcome, "");
+    } else if (call.has(CommandFlag.ADMIN)) {
+      add("script-flush", "", outcome, "");
+    } else {
+      Invocation invocation = ((GenericCommand) call).invocation();
+      Bytes text = invocation.arguments().get(call.has(CommandFlag.SCRIPT) ? 1 : 0);
+      Matcher flush =
+          FLUSH.matcher(text.slice(0, Math.min(text.length(), SEARCHED_BYTES)).toUtf8());
+      if (flush.find()) {
+        boolean all = flush.group(1).equalsIgnoreCase("all");
+        logFlush(all ? DatabaseSet.ALL : DatabaseSet.of(invocation.database()), outcome, "");
+      }
+    }
+  }
+
+  private void logFlush(DatabaseSet databases, String outcome, String positions) {
+    add("flush", " databases=" + databases + " command=" + name, outcome, positions);
+  }
+
+  private void add(String action, String details, String outcome, String positions) {
+    // The login outlasts a user who is removed meanwhile.
+    String user = session.user().login().map(login -> login.user().name()).orElse("");
+    boolean didNothing = !List.of(OK, PARTIAL, UNKNOWN).contains(outcome);
+    log.add(
+        new AuditEvent(user, session.client(), action, details, outcome, didNothing, positions));
+  }
+}
