@@ -252,7 +252,7 @@ final class OpenRequest
 
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
-    return context.access().verdict(access, exchange, id);
+    return context.access().verdictOnPart(access, exchange, id);
   }
 
   @Override

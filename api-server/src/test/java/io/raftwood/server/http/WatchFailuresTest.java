@@ -11,6 +11,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.client.settings.WatchSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -160,6 +161,28 @@ class WatchFailuresTest {
 
       assertThat(client.read().orElseThrow().status()).isEqualTo(403);
       assertThat(server.store.size()).isZero();
+    }
+  }
+
+  @Test
+  void anUnreadBatchIsCutOffWhenItsUserLosesTheRoleOfALine() throws IOException {
+    Duration day = Duration.ofDays(1);
+    try (TestServer server =
+            new TestServer(GUARDED.with(new HttpTimeouts(day, day, day, day, day, day)));
+        RawClient client = server.connect()) {
+      server.user("admin", "pa", Role.ADMIN);
+      server.user("bob", "pb", Role.READ);
+      server.store.record(Bytes.utf8("k"), Bytes.utf8("v".repeat(1 << 20)), 1);
+      String lines = "{\"call\":\"get\",\"key\":\"k\"}\n".repeat(12);
+      String length = "Content-Length: " + lines.length();
+      client.socket().setReceiveBufferSize(4096);
+      client.send(RawClient.head("POST", "/batch", basic("bob:pb"), length) + lines);
+      assertThat(client.read(true).orElseThrow().status()).isEqualTo(200);
+      assertThat(server.shared().replies().used()).isPositive();
+
+      server.user("bob", "pb", Role.WRITE);
+
+      TestServer.await("the response is dropped", () -> server.shared().replies().used() == 0);
     }
   }
 

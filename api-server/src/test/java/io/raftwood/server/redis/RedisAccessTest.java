@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users, passwords, certificates: the rules of HTTP. */
@@ -275,6 +276,23 @@ class RedisAccessTest {
     try (RespClient client = server.connect()) {
       client.ask("AUTH", "pd");
       assertThat(client.send("INCR k\r\nPING\r\nINCR k\r\n").rest()).isEqualTo(":1\r\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pd, -NOPERM", "new, -NOAUTH"})
+  void aRequestThatIsRetriedNeedsItsRightsAgain(String password, String error) throws IOException {
+    server.store.crowd();
+    server.store.fail(
+        new IllegalStateException(),
+        whileWriting -> {
+          server.http.user("default", password, Role.ADMIN);
+          return false;
+        });
+    try (RespClient client = server.connect()) {
+      client.ask("AUTH", "pd");
+      assertThat(client.send("INCR k\r\nINCR k\r\n").reply()).startsWith(error);
+      assertThat(client.reply()).startsWith(error);
     }
   }
 

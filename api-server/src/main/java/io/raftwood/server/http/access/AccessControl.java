@@ -19,6 +19,7 @@ import io.raftwood.server.http.call.RequestId;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.ServerConnection;
 import io.undertow.util.AttachmentKey;
+import io.undertow.util.AttachmentList;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
 import java.net.InetAddress;
@@ -52,6 +53,10 @@ public final class AccessControl {
   /** The databases that a request's handler has required. */
   private static final AttachmentKey<DatabaseSet> REQUIRED =
       AttachmentKey.create(DatabaseSet.class);
+
+  /** What the parts of a request need, beyond the access of its route. */
+  private static final AttachmentKey<AttachmentList<Access>> PARTS =
+      AttachmentKey.createList(Access.class);
 
   private final boolean on;
   private final Supplier<Users> users;
@@ -98,6 +103,13 @@ public final class AccessControl {
             .exceptionally(failure -> ErrorMapper.reply(failure, id));
   }
 
+  /** The verdict on a part of an admitted request, such as a line of a batch. */
+  public CompletableFuture<Reply> verdictOnPart(
+      Access needed, HttpServerExchange exchange, RequestId id) {
+    exchange.addToAttachmentList(PARTS, needed);
+    return verdict(needed, exchange, id);
+  }
+
   private static void note(HttpServerExchange exchange, Users now) {
     if (exchange.getAttachment(ADMITTED_AMONG) == null) {
       exchange.putAttachment(ADMITTED_AMONG, now);
@@ -125,8 +137,20 @@ public final class AccessControl {
             ? verdictNow(needed, login)
             : withoutPassword(needed, exchange, now).join();
     return verdict.outcome() == Outcome.OK
-        ? missingDatabase(exchange, now).map(name -> Reply.of(Outcome.FORBIDDEN, name))
+        ? missingDatabase(exchange, now)
+            .map(name -> Reply.of(Outcome.FORBIDDEN, name))
+            .or(() -> revokedPart(exchange, login, then))
         : Optional.of(verdict);
+  }
+
+  /** A part that was refused from the start has nothing to lose. */
+  private Optional<Reply> revokedPart(
+      HttpServerExchange exchange, Optional<Login> login, Users then) {
+    return exchange.getAttachmentList(PARTS).stream()
+        .filter(part -> verdict(part, login.map(Login::user), then).join().outcome() == Outcome.OK)
+        .map(part -> verdictNow(part, login))
+        .filter(verdict -> verdict.outcome() != Outcome.OK)
+        .findFirst();
   }
 
   /** See {@link io.raftwood.server.http.call.ApiExchange#requireDatabases}. */

@@ -12,6 +12,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
@@ -19,6 +20,7 @@ import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,7 +272,16 @@ final class DataRequests {
     }
   }
 
-  private void askAgain(ParsedRequest call, Runnable then) {
+  /** A client that reads slowly delays the retry, so its user may have changed since. */
+  private void askAgain(ParsedRequest earlier, Runnable then) {
+    ParsedRequest call = earlier.in(session);
+    try {
+      Refusals.requireData(session.user(), call);
+    } catch (RedisSyntaxException e) {
+      sender.send(call, e.reply());
+      then.run();
+      return;
+    }
     CompletableFuture<Replicated<RedisReply>> again = execute(call, alone());
     result.await(
         again,
