@@ -31,7 +31,7 @@ class DatabaseLimitsTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     ports = FreePorts.take(3);
-    ClusterSpec spec = ClusterSpec.calm().withDataGroups(2);
+    ClusterSpec spec = ClusterSpec.calm().withDataGroups(2).with("history.retention", "1h");
     for (int node = 0; node < ports.size(); node++) {
       spec = spec.withEnvironment(node, Map.of("RAFTWOOD_REDIS_PORT", "" + ports.get(node)));
     }
@@ -129,6 +129,20 @@ class DatabaseLimitsTest {
     assertThat(run("limit 0 2GiB --policy allkeys-lru --force").err())
         .contains("only where it may be flushed");
     assertThat(run("limit 0 2GiB --policy noeviction").exitCode()).isZero();
+  }
+
+  @Test
+  void aBackupOfThePastLacksTheLimitsOfToday(@TempDir Path directory) {
+    CommandsHere commands = new CommandsHere(cluster);
+    Path file = directory.resolve("past");
+    commands.run("admin databases limit 5 1KiB --policy allkeys-lru").ok();
+
+    Await.until(
+        "history in all groups",
+        Cluster.READY_LIMIT,
+        () -> commands.run("backup save " + file + " --at 0s").exitCode() == 0);
+
+    assertThat(commands.run("backup inspect " + file).ok()).doesNotContain("allkeys-lru");
   }
 
   @Test

@@ -115,7 +115,11 @@ final class BackupSave {
     facts.put("cluster", cluster.map());
     ApiRequest users = ApiRequest.read("/admin/users", Target.CLUSTER);
     facts.put("users", JSON.parseArray(session.send(users).text()));
-    new SavedLimits(session).save(facts);
+    if (at.isEmpty()) {
+      // Today's limit may be the mistake that is to be undone: a restore would evict the keys
+      // again.
+      new SavedLimits(session).save(facts);
+    }
     return facts;
   }
 

@@ -10,9 +10,12 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +40,9 @@ public final class SizeSurvey {
 
   private static final double DRIFT_MAX = 0.05;
 
+  /** A stratum has one outlier for so much density: a thin sample cannot spare any. */
+  private static final int DENSITY_PER_OUTLIER = 256;
+
   private final int density;
   private final Map<Integer, Stratum> strata = new TreeMap<>();
   private final List<Large> large = new ArrayList<>();
@@ -48,6 +54,10 @@ public final class SizeSurvey {
 
   private long elements;
   private long nameBytes;
+  private long removedBytes;
+
+  /** An object, with the estimated bytes of its elements. */
+  public record Weighed(Bytes head, long elements, long bytes) {}
 
   private record Large(Bytes head, long created, double bytesPerElement) {}
 
@@ -61,8 +71,26 @@ public final class SizeSurvey {
     private long sampledElements;
     private long sampledBytes;
 
-    double bytes() {
-      return (double) sampledBytes / Math.max(1, sampledElements) * elements;
+    /** The heaviest of the sample stand for no others: one huge value would count many times. */
+    private final Queue<Weighed> outliers =
+        new PriorityQueue<>(Comparator.comparingLong(Weighed::bytes));
+
+    void add(Weighed sampled, int outliersMax) {
+      outliers.add(sampled);
+      if (outliers.size() > outliersMax) {
+        Weighed typical = outliers.remove();
+        sampledBytes += typical.bytes();
+        sampledElements += typical.elements();
+      }
+    }
+
+    double typicalBytes() {
+      long typical = elements - outliers.stream().mapToLong(Weighed::elements).sum();
+      return (double) sampledBytes / Math.max(1, sampledElements) * typical;
+    }
+
+    long outlierBytes() {
+      return outliers.stream().mapToLong(Weighed::bytes).sum();
     }
   }
 
@@ -113,8 +141,7 @@ public final class SizeSurvey {
         large.add(new Large(head, object.created(), (double) bytes / object.size()));
         return work;
       }
-      stratum.sampledBytes += bytes;
-      stratum.sampledElements += object.size();
+      stratum.add(new Weighed(head, object.size(), bytes), density / DENSITY_PER_OUTLIER);
       stratum.nextSampled = stratum.objects + 1 + stratum.objects / density;
     }
     stratum.objects++;
@@ -123,6 +150,17 @@ public final class SizeSurvey {
     elements += object.size();
     nameBytes += ObjectKeys.name(head).length();
     return work;
+  }
+
+  /** Takes out a removed object. By the counts alone, it would pass for an average one. */
+  public void forget(Weighed removed) {
+    Bytes head = removed.head();
+    if ((complete || head.compareTo(ahead.from()) < 0)
+        && large.stream().noneMatch(one -> one.head().equals(head))) {
+      objects = Math.max(0, objects - 1);
+      elements = Math.max(0, elements - removed.elements());
+      removedBytes += ObjectKeys.name(head).length() + removed.bytes();
+    }
   }
 
   public boolean isComplete() {
@@ -153,10 +191,16 @@ public final class SizeSurvey {
         Math.min(
             complete ? Math.min(GROWTH_MAX, byObjects) : byObjects,
             (now.elements() + 1.0) / (elements + 1));
-    double seen = nameBytes + strata.values().stream().mapToDouble(Stratum::bytes).sum();
+    double typical =
+        nameBytes
+            + strata.values().stream().mapToDouble(Stratum::typicalBytes).sum()
+            - removedBytes;
+    long outliers = strata.values().stream().mapToLong(Stratum::outlierBytes).sum();
+    double seen =
+        Math.min(1, scale) * Math.max(0, typical + outliers)
+            + Math.max(0, scale - 1) * Math.max(0, typical);
     double unseen = Math.max(0, now.elements() - scale * elements) * UNSEEN_ELEMENT_BYTES;
-    return Catalogue.totals(database).keys().size()
-        + Math.round(now.largeBytes() + scale * seen + unseen);
+    return Catalogue.totals(database).keys().size() + Math.round(now.largeBytes() + seen + unseen);
   }
 
   private Present present(StorageView database) {

@@ -402,5 +402,7 @@ public final class StoredObject {
     forget();
     target.present = moved;
     target.save();
+    // The elements are not new, and writers would be held back until as many are purged.
+    context.budget().notePurgeable(-2 * moved.map(ObjectRow::size).orElse(0L));
   }
 }

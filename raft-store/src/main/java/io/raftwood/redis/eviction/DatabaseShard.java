@@ -2,6 +2,7 @@ package io.raftwood.redis.eviction;
 
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.object.SizeSurvey.Weighed;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.raft.Command;
@@ -27,6 +28,7 @@ final class DatabaseShard {
   private boolean mayEvict;
   private long bytes;
   private long leavingBytes;
+  private List<Weighed> leavingObjects = List.of();
 
   record Id(String group, Ownership ownership, int database, DatabaseLimit limit) {}
 
@@ -41,7 +43,13 @@ final class DatabaseShard {
   void measure(StorageView group) {
     // Asked first: a size from before the last eviction must not lead to another.
     idle = inFlight.isDone();
-    leavingBytes = idle ? 0 : leavingBytes;
+    if (idle) {
+      if (!inFlight.isCompletedExceptionally() && inFlight.join() > 0) {
+        leavingObjects.forEach(meter::forget);
+      }
+      leavingObjects = List.of();
+      leavingBytes = 0;
+    }
     bytes =
         meter.measure(
             Databases.in(id.database(), group),
@@ -77,6 +85,7 @@ final class DatabaseShard {
     }
     // While evictions fail, they must not keep the database open for writes.
     leavingBytes = inFlight.isCompletedExceptionally() ? 0 : batch.bytes();
+    leavingObjects = batch.objects();
     inFlight = propose(replica, batch.victims());
     return inFlight.thenApply(
         evicted -> {

@@ -21,6 +21,13 @@ final class SizeMeter {
   /** Negative after a large object has cost more than one step's work. */
   private long credit;
 
+  void forget(SizeSurvey.Weighed removed) {
+    latest.forget(removed);
+    if (!running.equals(latest)) {
+      running.forget(removed);
+    }
+  }
+
   /** Takes a bounded step, and returns the bytes. A group without writes needs no new survey. */
   long measure(StorageView database, Ownership ownership, long revision) {
     if (running.isComplete() && revision != begunAt) {

@@ -5,10 +5,12 @@ import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.object.ElementSample;
 import io.raftwood.kv.object.ObjectRow;
+import io.raftwood.kv.object.SizeSurvey.Weighed;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -36,8 +38,8 @@ final class VictimPool {
 
   private record Candidate(KeySampler.Key key, long lastUse) {}
 
-  /** The keys for one command, and their estimated size. */
-  record Batch(List<Eviction.Victim> victims, long bytes) {}
+  /** The keys for one command, their estimated size, and the objects among them. */
+  record Batch(List<Eviction.Victim> victims, long bytes, List<Weighed> objects) {}
 
   VictimPool(int database, EvictionPolicy policy, Ownership ownership) {
     this.database = database;
@@ -50,6 +52,7 @@ final class VictimPool {
     workLeft = WORK_MAX;
     sampler.beginRound(heapBytes);
     Map<Bytes, Eviction.Victim> chosen = new LinkedHashMap<>();
+    List<Weighed> objects = new ArrayList<>();
     long bytes = 0;
     long nameBytes = 0;
     while (bytes < wanted
@@ -62,10 +65,10 @@ final class VictimPool {
       if (lastUse(key, reads) <= next.lastUse()) {
         chosen.put(key.name(), new Eviction.Victim(key.name(), key.modRevision()));
         nameBytes += key.name().length();
-        bytes += key.name().length() + valueBytes(rows, key);
+        bytes += key.name().length() + valueBytes(rows, key, objects);
       }
     }
-    return new Batch(List.copyOf(chosen.values()), bytes);
+    return new Batch(List.copyOf(chosen.values()), bytes, objects);
   }
 
   /** Returns whether there is a candidate. */
@@ -88,14 +91,19 @@ final class VictimPool {
     return Math.max(key.modRevision(), reads.revisionOf(RecentReads.hash(database, key.name())));
   }
 
-  private long valueBytes(StorageView rows, KeySampler.Key key) {
+  private long valueBytes(StorageView rows, KeySampler.Key key, List<Weighed> objects) {
     if (key.valueLength() >= 0) {
       return key.valueLength();
     }
-    Optional<ElementSample> sample =
-        rows.get(ObjectKeys.head(key.name()))
-            .map(head -> new ElementSample(rows, ObjectRow.decode(head)));
-    workLeft -= sample.map(ElementSample::work).orElse(0L);
-    return sample.map(ElementSample::objectBytes).orElse(0L);
+    Bytes head = ObjectKeys.head(key.name());
+    Optional<ObjectRow> object =
+        rows.get(head).map(ObjectRow::decode).filter(row -> row.modRevision() == key.modRevision());
+    if (object.isEmpty()) {
+      return 0;
+    }
+    ElementSample sample = new ElementSample(rows, object.get());
+    workLeft -= sample.work();
+    objects.add(new Weighed(head, object.get().size(), sample.objectBytes()));
+    return sample.objectBytes();
   }
 }

@@ -3,8 +3,10 @@ package io.raftwood.redis.eviction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.machine.DatabaseSize;
+import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.Ownership;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +41,36 @@ class SizeEstimateTest {
     node.limit(1, 100_000, EvictionPolicy.ALLKEYS_LRU);
     node.rounds(5);
     assertThat(node.keys(1)).isEqualTo(2000);
+  }
+
+  @Test
+  void theEvictionOfHeavyObjectsAmongLightOnesShowsAtOnce() {
+    node.repeat(1, 100, "hset heavy# f " + "v".repeat(20_000));
+    node.repeat(1, 1500, "hset light# f v");
+
+    node.limit(1, 1_500_000, EvictionPolicy.ALLKEYS_LRU);
+    node.rounds(100);
+
+    assertThat(20_000 * node.matching(1, "heavy*")).isCloseTo(1_500_000, withinPercentage(20));
+    assertThat(node.matching(1, "light*")).isEqualTo(1500);
+  }
+
+  @Test
+  void oneHugeValueInTheSampleStandsForNoOthers() {
+    node.repeat(1, 6000, "hset h# f v");
+    Bytes early =
+        IntStream.range(10_000, 16_000)
+            .mapToObj(i -> ObjectKeys.head(Bytes.utf8("h" + i)))
+            .sorted()
+            .toList()
+            .get(100);
+    node.call(1, "hset " + ObjectKeys.name(early).toUtf8() + " f " + "v".repeat(500_000));
+
+    node.limit(1, 700_000, EvictionPolicy.ALLKEYS_LRU);
+    node.rounds(20);
+
+    assertThat(node.keys(1)).isEqualTo(6000);
+    assertThat(node.evictor.board().bytes(1)).isCloseTo(548_000, withinPercentage(20));
   }
 
   @Test

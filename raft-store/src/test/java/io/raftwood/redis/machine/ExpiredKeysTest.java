@@ -59,6 +59,7 @@ class ExpiredKeysTest {
     "SET k v PX 1, 1",
     "PEXPIRE h 1, 1",
     "HPEXPIRE h 1 FIELDS 2 a b, 2",
+    "RENAME h g, 0",
     "ZADD z 1 a 2 b, 4"
   })
   void writesCountWhatTheyMayLeaveToAPurge(String command, int items) {
