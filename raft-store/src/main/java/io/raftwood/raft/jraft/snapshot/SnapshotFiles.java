@@ -174,6 +174,10 @@ public final class SnapshotFiles {
     Path directory = Path.of(reader.getPath(), TABLET);
     long index = index(SnapshotManifest.read(directory));
     if (state.applied().index() >= index) {
+      if (verified) {
+        // The log skips those entries, and its files may hold uncommitted ones in their place.
+        listener.ifPresent(SnapshotListener::installing);
+      }
       return;
     }
     if (!verified) {

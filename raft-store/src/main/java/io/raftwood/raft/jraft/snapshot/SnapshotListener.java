@@ -11,6 +11,6 @@ public interface SnapshotListener {
   /** The checkpoint in {@code directory}, of that generation of the tablet, is verified. */
   void taken(Path directory, Position position, long generation);
 
-  /** Another replica's snapshot is about to replace the state; on the apply thread. */
+  /** Another replica's snapshot is about to replace the state or the log; on the apply thread. */
   void installing();
 }

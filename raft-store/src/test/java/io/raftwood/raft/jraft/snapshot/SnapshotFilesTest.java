@@ -3,8 +3,12 @@ package io.raftwood.raft.jraft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.storage.SnapshotManifest;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
@@ -14,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +75,31 @@ class SnapshotFilesTest {
     assertThat(faults).hasSize(1);
   }
 
+  /** Its log may keep a deposed leader's entries where the group has changes of voters. */
+  @Test
+  void aCopyThatSkipsEntriesIsAnnouncedEvenIfTheTabletStays() throws IOException {
+    Files.delete(stored.tablet().resolve(SnapshotManifest.FILE_NAME));
+    SnapshotFiles.writeManifest(stored.tablet(), "g", Position.ZERO, Map.of());
+    List<String> calls = new ArrayList<>();
+    SnapshotFiles files = files();
+    files.reportTo(
+        (SnapshotListener)
+            Proxy.newProxyInstance(
+                SnapshotListener.class.getClassLoader(),
+                new Class<?>[] {SnapshotListener.class},
+                (proxy, method, arguments) -> calls.add(method.getName())));
+    try (SnapshotReader reader = stored.storage.open();
+        ReplicaState state =
+            new ReplicaState(
+                "g", new InMemoryTablets(), List.of(), new BarrierHashes(Runnable::run))) {
+      files.load(state, reader);
+      assertThat(calls).as("its own snapshot, at a start").isEmpty();
+      stored.incoming.verified(9);
+      files.load(state, reader);
+    }
+    assertThat(calls).containsExactly("installing");
+  }
+
   private Status finish() {
     Tablet tablet =
         (Tablet)
@@ -83,13 +113,11 @@ class SnapshotFilesTest {
                   }
                   return null;
                 });
+    return files().finish(tablet, new Position(12, 1, 0, 0), writer, null);
+  }
+
+  private SnapshotFiles files() {
     return new SnapshotFiles(
-            "g",
-            stored.tablet()::getParent,
-            stored.incoming,
-            Runnable::run,
-            index -> {},
-            faults::add)
-        .finish(tablet, new Position(12, 1, 0, 0), writer, null);
+        "g", stored.tablet()::getParent, stored.incoming, Runnable::run, index -> {}, faults::add);
   }
 }
