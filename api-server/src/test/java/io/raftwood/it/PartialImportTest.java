@@ -273,8 +273,32 @@ class PartialImportTest {
     Ending rest = importing(file, "--keep-existing");
     assertThat(rest.ok()).contains(" 1 written, 0 kept");
     assertThat(rest.err())
-        .contains("incomplete: database 6, key large", "lines 1 to 2700 are already");
+        .contains("database 6, key large is incomplete", "lines 1 to 2700 are already");
     assertThat(in(6, "SCARD large")).isEqualTo(":2500");
+  }
+
+  @Test
+  void aHalfKeyIsDeletedOnlyByARunThatImportsItAgain() throws IOException {
+    Path file = Files.writeString(directory.resolve("lines"), members("half", 1500) + "oops\n");
+    assertThat(importing(file, "--keep-existing").exitCode()).isEqualTo(1);
+    in(6, "SADD half new");
+    Files.writeString(file, members("half", 1500) + members("other", 1500));
+
+    commands.run("admin databases limit 12 1KiB --policy noeviction").ok();
+    Ending refused = importing(file, "--from-database 6 --to-database 12");
+    commands.run("admin databases limit 12 none").ok();
+    assertThat(refused.err()).contains("nothing was imported");
+    Ending other = importing(file, "--keep-existing --match other");
+    assertThat(other.ok()).contains(" 1 written");
+    assertThat(in(6, "SCARD half")).isEqualTo(":1001");
+    assertThat(other.err()).contains("database 6, key half is incomplete");
+
+    Ending dry = importing(file, "--keep-existing --dry-run");
+    assertThat(dry.ok()).contains("1 new, 1 existing that would be kept");
+    assertThat(dry.err()).contains("database 6, key half is incomplete");
+    assertThat(importing(file, "--keep-existing").ok()).contains(" 1 written, 1 kept");
+    assertThat(in(6, "SCARD half")).isEqualTo(":1500");
+    assertThat(directory.toFile().list()).containsExactly("lines");
   }
 
   @Test

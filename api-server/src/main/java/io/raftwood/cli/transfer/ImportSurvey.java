@@ -20,6 +20,7 @@ final class ImportSurvey {
 
   private final CommandSession session;
   private final ImportRule rule;
+  private final UnfinishedKeys unfinished;
   private final Consumer<String> conflicts;
   private final List<Key> batch = new ArrayList<>();
   private final Map<Integer, Long> growth = new TreeMap<>();
@@ -33,19 +34,26 @@ final class ImportSurvey {
   private static final class Key {
     private final String label;
     private final ImportProbe probe;
+    private final boolean unfinished;
     private long bytes;
     private boolean live;
 
-    Key(ImportItem first) {
+    Key(ImportItem first, boolean unfinished) {
+      this.unfinished = unfinished;
       label = first.label();
       probe = ImportProbe.of(first);
     }
   }
 
   /** {@code conflicts} is told of each key that exists. */
-  ImportSurvey(CommandSession session, ImportRule rule, Consumer<String> conflicts) {
+  ImportSurvey(
+      CommandSession session,
+      ImportRule rule,
+      UnfinishedKeys unfinished,
+      Consumer<String> conflicts) {
     this.session = session;
     this.rule = rule;
+    this.unfinished = unfinished;
     this.conflicts = conflicts;
   }
 
@@ -58,7 +66,7 @@ final class ImportSurvey {
       if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
         flush();
       }
-      Key begun = new Key(item);
+      Key begun = new Key(item, unfinished.has(item));
       batch.add(begun);
       batchBytes += begun.label.length();
     }
@@ -77,7 +85,7 @@ final class ImportSurvey {
     Set<ImportProbe> found =
         ImportProbe.found(session, live.stream().map(key -> key.probe).toList());
     for (Key key : live) {
-      boolean exists = found.contains(key.probe);
+      boolean exists = !key.unfinished && found.contains(key.probe);
       if (exists) {
         existing++;
         conflicts.accept(key.label);

@@ -17,7 +17,7 @@ final class ItemWriter {
   private final ImportSink sink;
   private final ImportSelection selection;
   private final TargetKeys target;
-  private final UnfinishedKey unfinished;
+  private final UnfinishedKeys unfinished;
   private final List<ImportItem.Element> piece = new ArrayList<>();
   private long pieceBytes;
 
@@ -35,7 +35,7 @@ final class ItemWriter {
   }
 
   ItemWriter(
-      ImportSink sink, ImportSelection selection, TargetKeys target, UnfinishedKey unfinished) {
+      ImportSink sink, ImportSelection selection, TargetKeys target, UnfinishedKeys unfinished) {
     this.sink = sink;
     this.selection = selection;
     this.target = target;
@@ -57,6 +57,10 @@ final class ItemWriter {
     if (selected.isEmpty()) {
       return;
     }
+    if (open.isEmpty() && selected.get() instanceof ImportItem.OfKey key && unfinished.has(key)) {
+      target.remove(key.database(), List.of(key.name()));
+      unfinished.forget(key);
+    }
     if (sink.rule().isOfWholeKeys() && selected.get() instanceof ImportItem.Element element) {
       if (piece.size() == RestoreCommand.KEY_ITEMS_MAX || pieceBytes >= PIECE_BYTES) {
         sendPiece();
@@ -77,8 +81,9 @@ final class ItemWriter {
     if (stage == Stage.UNDECIDED) {
       sink.object(takePiece());
     } else {
+      ImportItem key = piece.get(0);
       sendPiece();
-      unfinished.forget();
+      unfinished.forget(key);
     }
     stage = Stage.UNDECIDED;
     open = Optional.empty();
@@ -109,11 +114,7 @@ final class ItemWriter {
       sink.count(new ImportCounts(0, 0, 1, 0, 0));
       return Stage.SKIPPED;
     }
-    unfinished.note(first);
-    ImportCounts outcome = sink.firstPiece(elements);
-    if (outcome.written() == 0) {
-      unfinished.forget();
-    }
+    ImportCounts outcome = unfinished.begin(first, () -> sink.firstPiece(elements));
     if (outcome.expired() > 0) {
       return Stage.UNDECIDED;
     }

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.backup.VerifiedBackup;
 import io.raftwood.cli.client.CommandSession;
@@ -27,6 +28,7 @@ final class PartImport {
   private final Supplier<TransferProgress> checks;
   private final TargetKeys target;
   private final DatabaseRoom room;
+  private final UnfinishedKeys unfinished;
   private Optional<VerifiedBackup> backup = Optional.empty();
 
   /** {@code checks} gives the display of each pass that writes nothing. */
@@ -45,6 +47,7 @@ final class PartImport {
     this.checks = checks;
     this.target = new TargetKeys(session);
     this.room = new DatabaseRoom(session, target);
+    this.unfinished = new UnfinishedKeys(home(), () -> ClusterSummary.ask(session).id());
   }
 
   /** Beside the file, or in the working directory: backups are often kept read-only. */
@@ -68,6 +71,7 @@ final class PartImport {
         new ImportSurvey(
             session,
             rule,
+            unfinished,
             label -> {
               pace.end();
               out.println("exists: " + label);
@@ -86,8 +90,6 @@ final class PartImport {
     ImportFile file = open(true);
     ImportSink sink =
         new ImportSink(session, rule, file.isRedisAlone() || selection.isRedisAlone());
-    UnfinishedKey unfinished = UnfinishedKey.beside(home(), session);
-    unfinished.removeLeftover();
     FileImport writes =
         new FileImport(
             file,
@@ -97,7 +99,7 @@ final class PartImport {
             new ImportPosition(session, sink, state, selection.identity()));
     long skipped = writes.resume(input);
     if (room.hasLimits()) {
-      ImportSurvey survey = new ImportSurvey(session, rule, label -> {});
+      ImportSurvey survey = new ImportSurvey(session, rule, unfinished, label -> {});
       scan(
           file,
           skipped,
@@ -125,6 +127,7 @@ final class PartImport {
     if (rule.isOfWholeKeys() || !writes) {
       target.require(Feature.WHOLE_KEY_IMPORTS, "a backup, --keep-existing and --dry-run");
     }
+    unfinished.warnings().forEach(session::warn);
     if (!input.isBackup()) {
       if (writes && room.hasLimits() && !input.isRepeatable()) {
         input.seekable(home().getParent());
