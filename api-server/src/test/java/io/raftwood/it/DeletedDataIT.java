@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DeletedDataIT {
   private static final Path RUNBOOK = Path.of("..", "docs", "operations", "runbook.md");
-  private static final String GROUP = "data-0";
   private static final int ORDERS = TestSettings.number("deleted-orders", 1200);
   private static final int PIPELINE = 100;
 
@@ -75,18 +74,16 @@ class DeletedDataIT {
     }
   }
 
-  /** Flushes the shop's database; returns a log position between its last write and the flush. */
+  /** Flushes the shop's database; returns the positions in the audit log. */
   private static String flush(Cluster cluster, RespClient shop) throws IOException {
-    int leader = cluster.awaitLeader(GROUP);
-    long index =
-        cluster
-            .status(leader)
-            .replica(GROUP, cluster.node(leader).name())
-            .orElseThrow()
-            .indexes()
-            .last();
     assertThat(shop.ask("FLUSHDB")).isEqualTo("+OK\r\n");
-    return GROUP + "=" + index;
+    return IntStream.range(0, cluster.size())
+        .mapToObj(node -> cluster.node(node).logLines())
+        .flatMap(List::stream)
+        .filter(line -> line.contains("AuditLog: action=flush"))
+        .map(line -> line.replaceAll(".* before=(\\S+).*", "$1"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void followRunbook(Cluster cluster, String moment, RespClient shop) throws IOException {

@@ -79,7 +79,7 @@ final class FakeAdmin implements ClusterAdmin {
     joined = value;
   }
 
-  /** From now on checks end when {@code done} completes. */
+  /** From now on checks and changes of nodes end when {@code done} completes. */
   void checksEndWith(CompletableFuture<Void> done) {
     hashed = done;
   }
@@ -312,7 +312,7 @@ final class FakeAdmin implements ClusterAdmin {
   public CompletableFuture<NodeChangeResult> change(
       NodeChange change, boolean force, Deadline deadline) {
     changes.add(change + (force ? " by force" : ""));
-    return CompletableFuture.completedFuture(response);
+    return hashed.thenApply(done -> response);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +107,13 @@ class SlowClientTest {
       assertServes();
       TestServer.await("the connection is closed", () -> inFlight() == 0);
     }
+  }
+
+  @Test
+  void anAdminsChangeThatTimesOutMayStillTakeEffect() throws IOException {
+    server.admin.checksEndWith(new CompletableFuture<>());
+    assertThat(server.ask("POST", "/admin/nodes/drain?node=n1").header("Error"))
+        .isEqualTo("outcome-unknown");
   }
 
   @Test

@@ -88,9 +88,4 @@ public record Route(
   public Route refused() {
     return refusing(Reply.of(Outcome.METHOD_NOT_ALLOWED, method));
   }
-
-  /** The outcome when the store times out. */
-  public Outcome takenTooLong() {
-    return family.writes() ? Outcome.OUTCOME_UNKNOWN : Outcome.NO_QUORUM;
-  }
 }
