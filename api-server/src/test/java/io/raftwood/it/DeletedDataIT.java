@@ -37,7 +37,7 @@ class DeletedDataIT {
     for (int i = 0; i < ports.size(); i++) {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
     }
-    try (Cluster cluster = EmbeddedCluster.start(spec, directory);
+    try (Cluster cluster = ProcessCluster.start(spec, directory);
         JobQueue queue = new JobQueue(JobQueue.Library.BULLMQ, ports, directory);
         RespClient shop = new RespClient(ports.get(1))) {
       // These jobs wait at the moment of the flush, and must not come back with the orders.
