@@ -52,6 +52,7 @@ class TimeLeftTest {
     StorageBatch batch = tablet.newBatch();
     KvCommand command = new KvCommand.Put(id, VALUE, ttl, 0);
     machine.apply(new ApplyContext(batch, 1, CLOCK), KvCommandCodec.encode(command));
+    machine.raised(new ApplyContext(batch, 1, CLOCK, 2), FeatureLevel.FIRST);
     tablet.commit(batch);
   }
 

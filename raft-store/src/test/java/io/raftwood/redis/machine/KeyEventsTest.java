@@ -46,7 +46,8 @@ class KeyEventsTest {
     redis.pass(10);
     redis.apply(new KvCommand.PurgeExpired(100));
     redis.apply(new KvCommand.PurgeExpired(100));
-    assertThat(events()).containsExactly("0 expired string text", "3 expired hash fields");
+    // The revision decides which database has the first turn.
+    assertThat(events()).containsExactly("3 expired hash fields", "0 expired string text");
   }
 
   @Test
