@@ -10,7 +10,7 @@ public record HistoryConfig(SettingValues values) {
       SECTION.add(
           "history.retention",
           SettingTypes.duration(Duration.ZERO, Duration.ofDays(365)),
-          "0",
+          "0ms",
           "How far back 'backup save --at' can reach. The node keeps older snapshots and its log for"
               + " that long, deleted data included. 0 = off, which deletes the history.");
 
