@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.xnio.IoUtils;
 import org.xnio.OptionMap;
@@ -291,8 +292,13 @@ public final class HttpEndpoint {
     @Override
     public void handleRequest(HttpServerExchange exchange) {
       IoContext io = ioContext(exchange.getIoThread());
-      // Dispatched to the same thread: the exchange stays open when this returns.
-      exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, served, io));
+      try {
+        // Dispatched to the same thread: the exchange stays open when this returns.
+        exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, served, io));
+      } catch (RejectedExecutionException stopped) {
+        // Accepted just before the stop, and the thread takes no timer now. Undertow would say 500.
+        IoUtils.safeClose(exchange.getConnection());
+      }
     }
   }
 }
