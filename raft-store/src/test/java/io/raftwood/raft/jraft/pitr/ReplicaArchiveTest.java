@@ -69,6 +69,8 @@ class ReplicaArchiveTest {
   }
 
   private Position base() {
+    // JRaft may not have counted the last put yet; with no other, the snapshot would add an entry.
+    put(1);
     Position position = put(1);
     cluster.replica(0).control().snapshot().join();
     return position;
