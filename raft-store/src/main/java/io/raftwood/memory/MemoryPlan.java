@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * Every budget on a node's heap, and their sum. Where a setting sizes a budget, this is its
- * default. {@code docs/operations/sizing.md} says what each one holds.
+ * default. {@code docs/internals/resources.md} says what each one holds.
  *
  * <p>The limits of a single request are not here: they decide outcomes, so they must not depend on
  * the heap.

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class MemoryPlanTest {
   private static final long MIB = 1 << 20;
   private static final Path PAGE = Path.of("../docs/operations/sizing.md");
+  private static final Path BUDGETS = Path.of("../docs/internals/resources.md");
   private static final long SMALLEST_HEAP =
       MemoryPlan.BASE_HEAP_BYTES
           + MemoryPlan.WATCH_HISTORY.bytes()
@@ -63,7 +64,7 @@ class MemoryPlanTest {
     rows.add(row("**heap and reserve**", "%s", MemoryPlan::maxHeap));
 
     assertThat(
-            Files.readAllLines(PAGE).stream()
+            Files.readAllLines(BUDGETS).stream()
                 .dropWhile(line -> !line.startsWith("| budget | `512m` | `2g` |"))
                 .skip(2)
                 .takeWhile(line -> !line.isEmpty())
