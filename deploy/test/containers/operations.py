@@ -1,5 +1,6 @@
-"""The procedures of docs/operations/kubernetes.md: the upgrade from 1.0.0, repairs, and a tool that only renders."""
+"""The procedures of docs/operations/kubernetes.md: an upgrade, repairs, and a tool that only renders."""
 
+import json
 import os
 import signal
 from pathlib import Path
@@ -10,34 +11,56 @@ from runtime import Lab, attempt, passed, run, until
 
 UPGRADE = ("upgrade", "db", CHART, "--reuse-values")
 WRONG_IMAGE = "--set=image.repository=raftwod"
+# 1.0.0 knows none of these, and 1.1.0 only the first.
+NEW_SETTINGS = {
+    "redis.work-max": "1GiB",
+    "cluster.level-raise-delay": "never",
+    "history.retention": "1h",
+    "history.max-bytes": "1GiB",
+    "storage.read-threads": "8",
+}
+
+
+def level(release: Release, *words: str) -> int:
+    return json.loads(release.admin("level", *words, "-o", "json"))["level"]
 
 
 def upgrade(lab: Lab) -> None:
-    former = Path(os.environ["RAFTWOOD_FORMER_DIST"])
-    lab.load(former / f"raftwood-1.0.0-image-{os.uname().machine}.tar")
+    (chart,) = Path(os.environ["RAFTWOOD_FORMER_DIST"]).glob("raftwood-*.tgz")
+    former = chart.stem.removeprefix("raftwood-")
+    assert f"raftwood:{former}" not in lab.images, f"the new image has the version {former} too"
+    lab.load(chart.with_name(f"raftwood-{former}-image-{os.uname().machine}.tar"))
     release = Release(lab, tls=False)
     pods = release.kubelet.pods
-    release.helm("install", "db", former / "raftwood-1.0.0.tgz", THRIFT)
+    release.helm("install", "db", chart, THRIFT)
     writer = release.start_writer()
-    passed("the chart and the image of 1.0.0 take writes")
+    former_level = level(release, "raise")
+    passed(f"the chart and the image of {former} take writes at level {former_level}")
 
     old = dict(pods)
     release.kubelet.held.add("db-2")
-    run("helm", *UPGRADE, "--set=settings.redis.work-max=1GiB,auth.app.user=default")
+    settings = [f"--set=settings.{key}={value}" for key, value in NEW_SETTINGS.items()]
+    run("helm", *UPGRADE, *settings, "--set=auth.app.user=default")
     until("db-2 is replaced", lambda: pods.get("db-2", old["db-2"]) is not old["db-2"])
     until("db-2 is ready", pods["db-2"].ready)
     old["db-0"].container.stop(signal.SIGKILL)
     old["db-0"].start()
     until("db-0 is ready", old["db-0"].ready)
-    assert pods["db-0"].spec["image"] == "raftwood:1.0.0"
-    passed("midway, a pod of 1.0.0 was killed, and started with the new ConfigMap")
+    assert pods["db-0"].spec["image"] == f"raftwood:{former}"
+    passed(f"midway, a pod of {former} was killed, and started with the new ConfigMap")
 
     written = len(writer.acknowledged)
     release.kubelet.held.clear()
     await_rollout()
     assert all(lab.images[pods[name].spec["image"]] is lab.image for name in old)
     assert len(writer.acknowledged) > written
+    assert level(release) == former_level
     release.verify(writer)
+    newest = int(pods["db-0"].container.exec("raftwood", "version", "--feature-level"))
+    assert level(release) == newest
+    configured = {each["key"]: each["value"] for each in json.loads(writer.call(HOSTS[0], "/admin/config"))["settings"]}
+    assert NEW_SETTINGS.items() <= configured.items(), configured
+    passed(f"the new settings apply, and the level stayed {former_level} until it was raised to {newest}")
     release.connect()
 
 
