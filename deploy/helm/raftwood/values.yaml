@@ -24,7 +24,10 @@ scaleGuard: true
 clusterDomain: cluster.local
 
 # Any setting of docs/operations/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
-# For "backup save --at": {history: {retention: 24h, max-bytes: 10GiB}}, and a volume with space for it.
+# These need an image after 1.1.0:
+#   history: {retention: 24h, max-bytes: 10GiB}   # for "backup save --at"; the volume needs space for it
+#   cluster: {level-raise-delay: 7d}              # how long an upgrade can be rolled back
+#   storage: {read-threads: 64}                   # reads in flight on a slow disk
 settings: {}
 # More variables of the nodes, such as {name: RAFTWOOD_HEAP, value: 1g}.
 env: []

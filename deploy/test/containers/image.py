@@ -44,7 +44,8 @@ def compose(lab: Lab) -> None:
     for name, service in json.loads(config)["services"].items():
         mounts = {volume["target"]: lab.volume(volume["source"]) for volume in service["volumes"]}
         mounts["/dev/shm"] = lab.volume(f"shm-{name}", int(service["shm_size"]))
-        nodes.append(Container(lab, name, service["environment"], mounts, int(service["mem_limit"])))
+        env = {key: value for key, value in service["environment"].items() if value is not None}
+        nodes.append(Container(lab, name, env, mounts, int(service["mem_limit"])))
         nodes[-1].start()
     for node in nodes:
         await_healthy(node)

@@ -16,10 +16,14 @@ raftwood_memory_max: ""
 # Nightly backups; docs/operations/scheduled-backups.md adds the upload.
 # raftwood_backup_schedule: "*-*-* 02:17"
 
-# Any setting of docs/operations/configuration.md.
+# Any setting of docs/operations/configuration.md. Releases up to 1.1.0 refuse read-threads, level-raise-delay and history.
 raftwood_settings:
   storage:
     block-cache: 256MiB
+    # Reads in flight on a slow disk.
+    # read-threads: 64
+  # How long an upgrade with -e raftwood_raise_level=false can be rolled back.
+  # cluster: {level-raise-delay: 7d}
   # For "backup save --at"; see docs/operations/history.md.
   # history: {retention: 24h, max-bytes: 10GiB}
   # Ports for Redis clients. With raftwood_insecure: {port: 6379, sentinel-port: 26379}

@@ -27,3 +27,11 @@
 {{- fail "an upload needs both backup.claim and backup.upload.command" }}
 {{- end }}
 {{- end }}
+{{- /* The hook catches neither: such an image ignores the variables of history, and fails only when a backup is due. */}}
+{{- if .Values.image.version | default .Values.image.tag | toString | regexMatch "^v?1[.][01]($|[^0-9])" }}
+{{- $remedy := "needs an image after 1.1.0: remove it, or set image.version if the image is newer than its tag" }}
+{{- if (.Values.backup.upload).command }}{{ fail (print "backup.upload " $remedy) }}{{ end }}
+{{- range $key, $_ := (include "raftwood.settings" . | fromJson).variables }}
+{{- if hasPrefix "history." $key }}{{ fail (print "settings." $key " " $remedy) }}{{ end }}
+{{- end }}
+{{- end }}

@@ -1,5 +1,5 @@
 ---
-# Refuses a release that could not start here. Sets raftwood_level_known. Needs raftwood_status, unless no node is ready.
+# Refuses a release that could not work here. Sets raftwood_level_known. Needs raftwood_status, unless no node is ready.
 # Releases up to 1.1.0 cannot be asked for their level. The two before 1.0.0 have the same version number.
 - name: Ask the release for its feature level
   ansible.builtin.shell: |
@@ -25,6 +25,15 @@
     quiet: true
   vars:
     raftwood_level_needed: "{{ (raftwood_status.stdout | default('{}') | from_json).featureLevel | default(1) }}"
+
+- name: Check that the release can run the backup job
+  ansible.builtin.assert:
+    that: raftwood_level_known.stdout | int >= 8
+    fail_msg: >-
+      {{ raftwood_release }} cannot upload, so its job would save no backup. No node was stopped. Remove
+      raftwood_backup_upload, and run site.yml after this playbook to rewrite the job.
+    quiet: true
+  when: raftwood_backup_upload is truthy and inventory_hostname in raftwood_timer_hosts
 
 # Not "config validate", which also reads certificates that may come only with the node's turn.
 - name: Have the release read the settings
