@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table of endpoints and cases in {@code docs/api/hustdb-conformance.md}. A cell says what both
+ * The table of endpoints and cases in {@code docs/internals/conformance.md}. A cell says what both
  * answer; or {@code original → ours}; or {@code -}: there is no such case.
  */
 final class ConformancePage {
-  private static final Path PAGE = Path.of("..", "docs", "api", "hustdb-conformance.md");
+  private static final Path PAGE = Path.of("..", "docs", "internals", "conformance.md");
   private static final String BEGIN = "<!-- cases -->\n";
   private static final String END = "<!-- end of cases -->";
   private static final String ARROW = " → ";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes answer each endpoint in each case as the table of {@code
- * docs/api/hustdb-conformance.md} says; the page has a reason for each cell that differs from the
+ * docs/internals/conformance.md} says; the page has a reason for each cell that differs from the
  * original.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)

@@ -33,11 +33,15 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("long")
 class RecordedExchangesTest {
   private static final Path PAGE = Path.of("../docs/api/hustdb-conformance.md");
+  private static final Path EXCHANGES = Path.of("../docs/internals/conformance.md");
   private static final String SERVER = "nginx/1.12.0";
 
-  /** A row of the page's table: the deviation, its exchanges, the reason. */
-  private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| `([a-z-]+)` \\| [^|]+ \\| ([^|]*) \\| ([^|]+) \\|$");
+  /** A deviation and its exchanges. */
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| ([^|]*) \\|$");
+
+  /** A deviation, what we do, and why. */
+  private static final Pattern REASON =
+      Pattern.compile("(?m)^\\| `([a-z-]+)` \\| [^|]+ \\| [^|]+ \\|$");
 
   @TestFactory
   List<DynamicTest> responsesAsRecorded() throws IOException {
@@ -56,11 +60,13 @@ class RecordedExchangesTest {
       }
     }
     Map<String, List<String>> explained = new TreeMap<>();
-    Matcher rows = ROW.matcher(Files.readString(PAGE));
+    Matcher rows = ROW.matcher(Files.readString(EXCHANGES).split("## Every endpoint", 2)[0]);
     while (rows.find()) {
       explained.put(rows.group(1), List.of(rows.group(2).split(" ")));
     }
     assertThat(explained).isEqualTo(deviations);
+    assertThat(REASON.matcher(Files.readString(PAGE)).results().map(row -> row.group(1)))
+        .containsExactlyInAnyOrderElementsOf(deviations.keySet());
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -143,29 +144,37 @@ class OutcomeTableTest {
 
   private static String markdown() {
     StringBuilder table = new StringBuilder();
-    table.append(
-        "| endpoints | outcome | mode | status | body | `Version` | `Error` | connection |\n");
-    table.append("|---|---|---|---|---|---|---|---|\n");
+    table.append("| outcome | endpoints | status | `Error` | also |\n");
+    table.append("|---|---|---|---|---|\n");
     for (String line : OutcomeTable.lines()) {
       String[] cells = line.split("\t", -1);
-      String reason = cells[4].equals("-") ? "" : " " + cells[4];
       table.append(
           String.format(
-              "| %s | %s | %s | %s%s | %s | %s | %s | %s |%n",
-              cells[0].equals("*") ? "others" : cells[0].replace(",", " "),
+              "| %s%s | %s | %s | %s | %s |%n",
               cells[1],
-              cells[2],
+              cells[2].equals("both") ? "" : " (`" + cells[2] + "`)",
+              cells[0].equals("*") ? "others" : cells[0].replace(",", " "),
               cells[3],
-              reason,
-              cells[5],
-              cells[6],
-              cells[7].equals("-") ? "-" : "`" + cells[7] + "`" + header(cells),
-              cells[8]));
+              cells[7].equals("-") ? "" : "`" + cells[7] + "`",
+              extras(cells)));
     }
     return table.toString();
   }
 
-  private static String header(String[] cells) {
-    return cells.length > 9 ? ", `" + cells[9] + "`" : "";
+  /** What the response has besides its status and error. */
+  private static String extras(String[] cells) {
+    String version =
+        switch (cells[6]) {
+          case "zero" -> "`Version: 0`";
+          case "value" -> "`Version`";
+          case "synced" -> "`Version`, `Sync`";
+          case "failed" -> "`Fail`";
+          case "both" -> "versions";
+          default -> cells[6];
+        };
+    String header = cells.length > 9 ? "`" + cells[9] + "`" : "none";
+    return Stream.of(cells[5].equals("own") ? "body" : cells[5], version, header, cells[8])
+        .filter(extra -> !List.of("empty", "none", "keep").contains(extra))
+        .collect(Collectors.joining(", "));
   }
 }
