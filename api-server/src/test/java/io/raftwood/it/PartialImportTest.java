@@ -362,6 +362,31 @@ class PartialImportTest {
   }
 
   @Test
+  @Order(2)
+  void aKeyThatIsReplacedCountsOnlyByItsGrowth() throws IOException {
+    String value = "v".repeat(40_000);
+    in(10, "FLUSHDB", "SET a " + value, "HSET b field " + value);
+    Path backup = saved("backup save");
+    Path export = saved("export");
+    Path rdb = saved("export --format rdb");
+    String over = "--from-database 10 --overwrite";
+    commands.run("admin databases limit 10 100KiB --policy noeviction").ok();
+    assertThat(importing(backup, over + " --dry-run").ok()).contains("0 new, 2 existing");
+    assertThat(importing(backup, over).ok()).contains(" 2 written");
+    assertThat(importing(export, over + " --match a").ok()).contains(" 1 written");
+    assertThat(importing(export, over).err()).as("merged elements").contains("40006 more");
+    assertThat(importing(rdb, over + " --state " + directory.resolve("state")).out())
+        .contains(" 2 keys written");
+
+    commands.run("admin databases limit 10 none").ok();
+    in(10, "SET a " + value.substring(30_000), "SET c " + value);
+    commands.run("admin databases limit 10 100KiB --policy noeviction").ok();
+    assertThat(importing(backup, over).err()).contains("30000 more would stop its writes");
+    commands.run("admin databases limit 10 none").ok();
+    in(10, "FLUSHDB");
+  }
+
+  @Test
   void theRetryOfAFirstPieceLearnsThatItWasWritten() throws IOException {
     Bytes element =
         new ElementItem(ObjectType.SET, Bytes.utf8("set"), 0, 0, 0, Bytes.utf8("a"), Bytes.EMPTY)

@@ -27,6 +27,7 @@ final class DatabaseRoom {
   private final CommandSession session;
   private final TargetKeys target;
   private final Map<Integer, Long> taken = new HashMap<>();
+  private final Map<Integer, Map<Bytes, Long>> replaced = new HashMap<>();
   private Optional<Map<Integer, JSONObject>> known = Optional.empty();
 
   DatabaseRoom(CommandSession session, TargetKeys target) {
@@ -73,9 +74,33 @@ final class DatabaseRoom {
     return limited().containsKey(database);
   }
 
+  /** Measures the keys that the next items of {@code database} will replace whole. */
+  void replacing(int database, List<Bytes> names) {
+    if (isLimited(database)) {
+      replaced.put(database, target.sizes(database, names));
+    }
+  }
+
+  /**
+   * The part of {@code bytes} by which they make the key {@code name} outgrow the one that it
+   * replaces. A key that shrinks gives no room to others, since they may be written before it.
+   */
+  long growth(int database, Bytes name, long bytes) {
+    Map<Bytes, Long> left = replaced.getOrDefault(database, Map.of());
+    long reused = Math.min(bytes, left.getOrDefault(name, 0L));
+    if (reused > 0) {
+      left.merge(name, -reused, Long::sum);
+    }
+    return bytes - reused;
+  }
+
+  private void take(ImportItem.OfKey part, boolean first) {
+    take(part.database(), growth(part.database(), part.name(), bytes(part, first)));
+  }
+
   /** Fails unless {@code database} has room for {@code bytes} more. */
   void take(int database, long bytes) {
-    if (!isLimited(database)) {
+    if (!isLimited(database) || bytes == 0) {
       return;
     }
     JSONObject listed = limited().get(database);
@@ -103,14 +128,13 @@ final class DatabaseRoom {
 
       @Override
       public void record(int database, RecordItem item) {
-        take(database, bytes(new ImportItem.StringKey(database, item), true));
+        take(new ImportItem.StringKey(database, item), true);
         sink.record(database, item);
       }
 
       @Override
       public void element(int database, ElementItem item) {
-        take(
-            database, bytes(new ImportItem.Element(database, item), !object.equals(item.object())));
+        take(new ImportItem.Element(database, item), !object.equals(item.object()));
         object = item.object();
         sink.element(database, item);
       }

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class ImportSurvey {
 
   private final CommandSession session;
   private final ImportRule rule;
+  private final DatabaseRoom room;
   private final UnfinishedKeys unfinished;
   private final Consumer<String> conflicts;
   private final List<Key> batch = new ArrayList<>();
@@ -35,11 +37,13 @@ final class ImportSurvey {
     private final String label;
     private final ImportProbe probe;
     private final boolean unfinished;
+    private final boolean string;
     private long bytes;
     private boolean live;
 
     Key(ImportItem first, boolean unfinished) {
       this.unfinished = unfinished;
+      string = first instanceof ImportItem.StringKey;
       label = first.label();
       probe = ImportProbe.of(first);
     }
@@ -49,10 +53,12 @@ final class ImportSurvey {
   ImportSurvey(
       CommandSession session,
       ImportRule rule,
+      DatabaseRoom room,
       UnfinishedKeys unfinished,
       Consumer<String> conflicts) {
     this.session = session;
     this.rule = rule;
+    this.room = room;
     this.unfinished = unfinished;
     this.conflicts = conflicts;
   }
@@ -84,6 +90,7 @@ final class ImportSurvey {
     expired += batch.size() - live.size();
     Set<ImportProbe> found =
         ImportProbe.found(session, live.stream().map(key -> key.probe).toList());
+    measureReplaced(live.stream().filter(key -> found.contains(key.probe)).toList());
     for (Key key : live) {
       boolean exists = !key.unfinished && found.contains(key.probe);
       if (exists) {
@@ -93,14 +100,27 @@ final class ImportSurvey {
         absent++;
       }
       if (key.probe instanceof ImportProbe.OfKey name && !(exists && rule == ImportRule.KEEP)) {
-        growth.merge(name.database(), key.bytes, Long::sum);
+        growth.merge(
+            name.database(), room.growth(name.database(), name.name(), key.bytes), Long::sum);
       }
     }
     batch.clear();
     batchBytes = 0;
   }
 
-  /** The bytes that each database would get. The size of what they would replace is not known. */
+  /** An export's elements are merged into their object, and may all be new to it. */
+  private void measureReplaced(List<Key> present) {
+    Map<Integer, List<Bytes>> names = new TreeMap<>();
+    for (Key key : present) {
+      boolean whole = key.string ? rule != ImportRule.KEEP : rule == ImportRule.REPLACE;
+      if (key.probe instanceof ImportProbe.OfKey name && (whole || key.unfinished)) {
+        names.computeIfAbsent(name.database(), database -> new ArrayList<>()).add(name.name());
+      }
+    }
+    names.forEach(room::replacing);
+  }
+
+  /** The bytes by which each database would grow at most. */
   Map<Integer, Long> growth() {
     return growth;
   }

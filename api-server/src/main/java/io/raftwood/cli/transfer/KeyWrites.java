@@ -4,10 +4,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Writes keys into the cluster, so that none stays there in part. */
 final class KeyWrites extends KeyDestination {
   private final ImportSink sink;
+  private final DatabaseRoom room;
   private final ItemSink guarded;
   private final boolean overwrite;
 
@@ -18,7 +20,8 @@ final class KeyWrites extends KeyDestination {
         overwrite ? "overwrite" : "keep",
         "The import is not complete. Run it again to resume.");
     this.sink = new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ true);
-    this.guarded = new DatabaseRoom(session, target).guard(sink);
+    this.room = new DatabaseRoom(session, target);
+    this.guarded = room.guard(sink);
     this.overwrite = overwrite;
   }
 
@@ -31,6 +34,10 @@ final class KeyWrites extends KeyDestination {
 
   @Override
   void begin(List<Bytes> strings, List<Bytes> objects) {
+    if (overwrite) {
+      room.replacing(
+          position.database(), Stream.concat(strings.stream(), objects.stream()).toList());
+    }
     position.inFlight(strings, objects);
     if (overwrite) {
       // A string replaces the existing key, but elements would be merged into it.

@@ -71,6 +71,7 @@ final class PartImport {
         new ImportSurvey(
             session,
             rule,
+            room,
             unfinished,
             label -> {
               pace.end();
@@ -99,7 +100,7 @@ final class PartImport {
             new ImportPosition(session, sink, state, selection.identity()));
     long skipped = writes.resume(input);
     if (room.hasLimits()) {
-      ImportSurvey survey = new ImportSurvey(session, rule, unfinished, label -> {});
+      ImportSurvey survey = new ImportSurvey(session, rule, room, unfinished, label -> {});
       scan(
           file,
           skipped,

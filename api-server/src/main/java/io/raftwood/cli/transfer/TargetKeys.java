@@ -1,6 +1,7 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
@@ -11,7 +12,9 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.level.Feature;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +24,7 @@ import java.util.function.Consumer;
 final class TargetKeys {
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_NAMES = 2000;
+  private static final String TOO_LARGE = "page-too-large";
 
   private final CommandSession session;
 
@@ -72,6 +76,33 @@ final class TargetKeys {
     return found;
   }
 
+  /** The sizes of those of {@code names} that exist and can be measured within the work limit. */
+  Map<Bytes, Long> sizes(int database, List<Bytes> names) {
+    Map<Bytes, Long> sizes = new HashMap<>();
+    inParts(
+        names,
+        body -> {
+          for (Bytes item : measure(database, body)) {
+            sizes.put(item.slice(Long.BYTES), new ByteReader(item).u64());
+          }
+        });
+    return sizes;
+  }
+
+  private List<Bytes> measure(int database, Bytes names) {
+    ApiRequest request =
+        ApiRequest.post("/admin/import/sizes", Target.CLUSTER, Retry.SEQUENTIAL)
+            .with("db", database);
+    try {
+      return ArchivePage.decodeItems(session.send(request.withBody(names)).body());
+    } catch (CommandFailedException e) {
+      if (e.token().equals(TOO_LARGE) && ArchivePage.decodeItems(names).size() == 1) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
   /** Uses an idempotency key, so that a late attempt cannot remove what was imported since. */
   void remove(int database, List<Bytes> names) {
     inParts(
@@ -101,7 +132,7 @@ final class TargetKeys {
       send.accept(ArchivePage.encodeItems(names));
       return true;
     } catch (CommandFailedException e) {
-      if (divisible && e.token().equals("page-too-large")) {
+      if (divisible && e.token().equals(TOO_LARGE)) {
         return false;
       }
       throw e;

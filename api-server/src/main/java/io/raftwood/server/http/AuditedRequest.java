@@ -21,6 +21,7 @@ final class AuditedRequest {
           "admin/check",
           "admin/sizes",
           "admin/import/present",
+          "admin/import/sizes",
           "admin/backup/renew",
           "admin/backup/hold",
           "admin/backup/open",

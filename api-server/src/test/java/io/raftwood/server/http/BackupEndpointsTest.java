@@ -158,6 +158,7 @@ class BackupEndpointsTest {
         "/admin/restore/begin?id=" + ID + "&clock=1&revision=" + Long.MAX_VALUE,
         NOTHING);
     refused(400, "malformed-parameter:body", "/admin/import/present", new byte[] {2, 1, 9});
+    refused(400, "malformed-parameter:key", "/admin/import/sizes", new byte[] {1, 0});
     refused(400, "malformed-parameter:key", "/admin/import/remove", new byte[] {1, 0});
     refused(400, "malformed-parameter:db", "/admin/import/present?db=16", new byte[] {1, 1, 9});
     refused(400, "malformed-parameter:db", "/admin/import/remove?db=-1", new byte[] {1, 1, 9});

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvGroups;
@@ -15,6 +16,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
@@ -28,15 +30,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
- * {@code admin/import/present} and {@code admin/import/remove}: let an import skip or replace a
- * whole Redis key, since {@code admin/import} adds to an existing object. The body has the names,
- * as items, and {@code db} their database. Runs on {@link LongReads}.
+ * {@code admin/import/present}, {@code sizes} and {@code remove}: let an import skip, measure or
+ * replace a whole Redis key, since {@code admin/import} adds to an existing object. The body has
+ * the names, as items, and {@code db} their database. Runs on {@link LongReads}.
  */
 public final class ImportKeysHandler {
+  private static final Bytes SAMPLES = Bytes.utf8("100");
+
   private final RedisStore store;
   private final KvGroups groups;
   private final LongReads reads;
@@ -51,6 +55,7 @@ public final class ImportKeysHandler {
   public List<Route> routes() {
     return List.of(
         RestoreHandler.withItems("admin/import/present", this::present),
+        RestoreHandler.withItems("admin/import/sizes", this::sizes),
         RestoreHandler.withItems("admin/import/remove", this::remove));
   }
 
@@ -59,7 +64,24 @@ public final class ImportKeysHandler {
 
   private void present(ApiExchange call) {
     int database = database(call);
-    reply(call, Optional.empty(), names -> eachExists(database, names), ImportKeysHandler::found);
+    askEach(
+        call,
+        name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))),
+        (name, count) -> name);
+  }
+
+  private void sizes(ApiExchange call) {
+    int database = database(call);
+    askEach(
+        call,
+        name -> usage(database, name),
+        (name, bytes) -> new ByteWriter().u64(bytes).raw(name).toBytes());
+  }
+
+  private static RedisCommand usage(int database, Bytes name) {
+    List<Bytes> words =
+        List.of(Bytes.utf8("memory"), Bytes.utf8("usage"), name, Bytes.utf8("samples"), SAMPLES);
+    return CommandTable.parse("memory", words, database).orElseThrow();
   }
 
   private static int database(ApiExchange call) {
@@ -68,21 +90,28 @@ public final class ImportKeysHandler {
         : (int) AdminParameters.number(call, "db", KvLimits.DATABASES - 1);
   }
 
-  private static RedisCommand eachExists(int database, List<Bytes> names) {
-    return new RedisTransaction(
-        Map.of(),
-        names.stream()
-            .map(name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))))
-            .toList());
+  /** Responds with an {@code item} for each name whose {@code read} gives a positive number. */
+  private void askEach(
+      ApiExchange call, Function<Bytes, RedisCommand> read, BiFunction<Bytes, Long, Bytes> item) {
+    reply(
+        call,
+        Optional.empty(),
+        names -> new RedisTransaction(Map.of(), names.stream().map(read).toList()),
+        parts -> found(parts, item));
   }
 
-  private static Reply found(List<Part> parts) {
+  private static Reply found(List<Part> parts, BiFunction<Bytes, Long, Bytes> item) {
     List<Bytes> found = new ArrayList<>();
     for (Part part : parts) {
-      List<RedisReply> counts = ((RedisReply.Array) part.reply).replies();
-      IntStream.range(0, counts.size())
-          .filter(i -> ((RedisReply.Number) counts.get(i)).number() > 0)
-          .forEach(i -> found.add(part.names.get(i)));
+      List<RedisReply> replies = ((RedisReply.Array) part.reply).replies();
+      for (int i = 0; i < replies.size(); i++) {
+        if (replies.get(i) instanceof RedisReply.Error) {
+          return Reply.of(Outcome.PAGE_TOO_LARGE);
+        }
+        if (replies.get(i) instanceof RedisReply.Number reply && reply.number() > 0) {
+          found.add(item.apply(part.names.get(i), reply.number()));
+        }
+      }
     }
     return Reply.body(Outcome.OK, ArchivePage.encodeItems(found), "application/octet-stream");
   }
