@@ -6,6 +6,7 @@ import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,8 +85,10 @@ class ContainmentIT {
 
   private void thrownInTheLeaderAlone(List<String> defective) throws Exception {
     await("n1 leads", () -> cluster.awaitLeader(GROUP) == 0);
+    Path history = Files.createDirectory(cluster.node(0).data().resolve("raft/data-0/history"));
     assertThat(ask(1, PLANTED).header("Error")).contains("outcome-unknown");
     await("n1 is quarantined", this::isQuarantined);
+    await("its history is deleted", () -> Files.notExists(history));
     assertTheOthersGoOn("one");
 
     cluster.kill(0);

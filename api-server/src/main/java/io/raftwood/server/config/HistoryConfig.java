@@ -27,8 +27,9 @@ public record HistoryConfig(SettingValues values) {
           "history.max-bytes",
           SettingTypes.bytes(Units.MIB, 1L << 50),
           "10GiB",
-          "The most disk space for files that only history holds, for all groups of the node. Beyond"
-              + " it, the oldest history is dropped and an alarm is raised.");
+          "The most disk space for files that only history holds, for all groups of the node, not"
+              + " counting each replica's largest snapshot. Beyond it, the oldest history is dropped"
+              + " and an alarm is raised.");
 
   public long maxBytes() {
     return values.get(MAX_BYTES);

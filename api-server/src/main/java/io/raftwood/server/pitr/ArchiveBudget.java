@@ -1,6 +1,7 @@
 package io.raftwood.server.pitr;
 
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.jraft.pitr.ArchiveSize;
 import io.raftwood.raft.jraft.pitr.ReplicaArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,22 +37,26 @@ final class ArchiveBudget {
   }
 
   /**
-   * Drops what is too old or too much. History leaves as much space free as it takes, so that it
-   * shrinks step by step before the disk is short.
+   * Drops what is too old or too much. History leaves as much space free as it is charged, so that
+   * it shrinks step by step before the disk is short.
    *
    * @param ampleBytes measures what can be added to the disk before it is short
    */
   void enforce(Collection<ReplicaArchive> archives, LongSupplier ampleBytes) throws IOException {
-    long limit = Math.min(maxBytes, measure(archives) / 2 + ampleBytes.getAsLong() / 2);
+    long charged = measure(archives);
+    long limit = Math.min(maxBytes, charged / 2 + ampleBytes.getAsLong() / 2);
     for (ReplicaArchive archive : archives) {
       archive.resume();
       archive.expire(retention);
-      archive.thin(bytes > limit ? BASES / 2 : BASES);
+      archive.thin(charged > limit ? BASES / 2 : BASES);
     }
-    while (bytes > limit && measure(archives) > limit) {
-      ReplicaArchive oldest =
-          Collections.min(archives, Comparator.comparingLong(ReplicaArchive::oldestMillis));
-      if (oldest.oldestMillis() == Long.MAX_VALUE) {
+    while (charged > limit && measure(archives) > limit) {
+      // A moment needs all groups, and a quiet group's old base may serve the present.
+      Optional<ReplicaArchive> oldest =
+          archives.stream()
+              .filter(archive -> archive.oldestEndMillis().isPresent())
+              .min(Comparator.comparingLong(archive -> archive.oldestEndMillis().orElseThrow()));
+      if (oldest.isEmpty()) {
         return;
       }
       raise(
@@ -59,7 +64,7 @@ final class ArchiveBudget {
               + (limit == maxBytes
                   ? "it has reached history.max-bytes"
                   : "the disk or disk.quota has no space for more"));
-      oldest.dropOldest();
+      oldest.get().dropOldest();
     }
   }
 
@@ -72,13 +77,20 @@ final class ArchiveBudget {
     bytes = 0;
   }
 
+  /**
+   * Returns the bytes that are charged to the limits. Each replica's largest base is free: a flush
+   * leaves all that it deletes to history at once, and takes no more disk space by that.
+   */
   long measure(Collection<ReplicaArchive> archives) throws IOException {
     long sum = 0;
+    long free = 0;
     for (ReplicaArchive archive : archives) {
-      sum += archive.bytes();
+      ArchiveSize size = archive.size();
+      sum += size.bytes();
+      free += size.largestBaseBytes();
     }
     bytes = sum;
-    return sum;
+    return sum - free;
   }
 
   void raise(String why) {

@@ -152,9 +152,15 @@ public final class NodeArchives implements PastViews, AutoCloseable {
     return replays.poll(backup, group, target);
   }
 
-  /** Why history was cut short, if that happened lately. */
+  /** Why history is missing, or was cut short lately. */
   public Optional<String> alarm() {
-    return budget.alarm();
+    return replicas.replicas().stream()
+        .filter(one -> one.directory().keepsHistory() && one.snapshots().archive().isEmpty())
+        .map(JRaftGroup::group)
+        .sorted()
+        .reduce((some, next) -> some + ", " + next)
+        .map(groups -> "cannot be opened for " + groups + "; the node's log says why")
+        .or(budget::alarm);
   }
 
   private void register(PrometheusRegistry registry) {

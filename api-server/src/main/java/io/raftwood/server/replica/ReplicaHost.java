@@ -247,6 +247,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   /** Starts a replica, unless it is quarantined. */
   public synchronized void run(ReplicaSpec spec, JRaftGroupSettings itsSettings) {
     if (spec.directory().has(ReplicaDirectory.Mark.DIVERGED)) {
+      dropHistory(spec.directory());
       quarantined.add(spec.group());
     } else {
       quarantined.remove(spec.group());
@@ -260,6 +261,16 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
       stop(replica.group());
       quarantined.add(replica.group());
       replica.directory().set(ReplicaDirectory.Mark.DIVERGED, true);
+      dropHistory(replica.directory());
+    }
+  }
+
+  /** A quarantined replica serves no history, and nothing would expire it. */
+  private static void dropHistory(ReplicaDirectory directory) {
+    try {
+      directory.deleteHistory();
+    } catch (IOException e) {
+      LOG.warn("cannot delete the history in {}: {}", directory.path(), e.toString());
     }
   }
 

@@ -174,6 +174,7 @@ final class JRaftNodeHandle {
       LOG.warn("{}: interrupted while it stopped", key);
     }
     appendThreads.stop(key);
+    archive.ifPresent(ReplicaArchive::close);
     // Unregistered last: the node can vote until it has stopped.
     guard.unregister(key);
   }

@@ -102,6 +102,11 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
     return path.resolve("history");
   }
 
+  /** Only while the replica does not run. */
+  public void deleteHistory() throws IOException {
+    DurableFiles.deleteTree(history());
+  }
+
   Path meta() {
     return path.resolve("meta");
   }
@@ -152,7 +157,7 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
     try {
       DurableFiles.deleteTree(log());
       DurableFiles.deleteTree(snapshot());
-      DurableFiles.deleteTree(history());
+      deleteHistory();
       setTrimming(false);
       for (Mark mark : Mark.values()) {
         set(mark, false);

@@ -8,20 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The files of a replica's history: base snapshots, log segments, and an empty file {@code
- * end-INDEX-MILLIS} for each entry that no replay may go beyond. Thread-safe without locks, so that
- * apply never waits for a deletion.
+ * end-INDEX-MILLIS} for each entry that no replay may go beyond. Thread-safe. Only deletions take
+ * the lock, so that apply never waits for one.
  */
 final class ArchiveDirectory {
   private static final Pattern END = Pattern.compile("end-([0-9]{1,18})-([0-9]{1,18})");
@@ -33,6 +35,7 @@ final class ArchiveDirectory {
   private final LogArchive log;
   private final NavigableMap<Long, BaseSnapshot> bases = new ConcurrentSkipListMap<>();
   private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
+  private boolean closed;
 
   ArchiveDirectory(Path path) throws IOException {
     this.path = path;
@@ -85,8 +88,13 @@ final class ArchiveDirectory {
     }
   }
 
-  void delete(BaseSnapshot base) throws IOException {
-    if (bases.remove(base.index(), base)) {
+  /** Waits for a deletion in progress; later ones leave the files alone. */
+  synchronized void close() {
+    closed = true;
+  }
+
+  synchronized void delete(BaseSnapshot base) throws IOException {
+    if (bases.remove(base.index(), base) && !closed) {
       Path doomed = path.resolve(PARTIAL + base.name());
       try {
         DurableFiles.rename(pathOf(base), doomed);
@@ -99,7 +107,10 @@ final class ArchiveDirectory {
   }
 
   /** Deletes what is older than every base. */
-  void deleteUnreachable() throws IOException {
+  synchronized void deleteUnreachable() throws IOException {
+    if (closed) {
+      return;
+    }
     Map.Entry<Long, BaseSnapshot> oldest = bases.firstEntry();
     log.deleteThrough(oldest == null ? Long.MAX_VALUE : oldest.getKey());
     // Without a base, an end may belong to one that is just being added.
@@ -126,24 +137,40 @@ final class ArchiveDirectory {
         .map(end -> base.until(end.getKey(), end.getValue(), false));
   }
 
-  /** The size of the files that have no hard link outside this directory. */
-  long exclusiveBytes() throws IOException {
-    List<Path> files = new ArrayList<>(list(path.resolve("log")));
+  /** Measures the files that have no hard link outside this directory. */
+  ArchiveSize size() throws IOException {
+    List<List<Inode>> snapshots = new ArrayList<>();
     for (BaseSnapshot base : bases.values()) {
       try {
-        files.addAll(list(pathOf(base)));
+        snapshots.add(inodes(pathOf(base)));
       } catch (NoSuchFileException e) {
         bases.remove(base.index(), base);
       }
     }
-    Map<Object, Integer> links = new HashMap<>();
-    long bytes = 0;
-    for (Path file : files) {
+    Map<Inode, Long> links =
+        Stream.concat(
+                inodes(path.resolve("log")).stream(), snapshots.stream().flatMap(List::stream))
+            .collect(Collectors.groupingBy(inode -> inode, Collectors.counting()));
+    ToLongFunction<Collection<Inode>> exclusive =
+        inodes ->
+            inodes.stream()
+                .filter(one -> links.get(one) == one.links)
+                .mapToLong(Inode::bytes)
+                .sum();
+    return new ArchiveSize(
+        exclusive.applyAsLong(links.keySet()),
+        snapshots.stream().mapToLong(exclusive).max().orElse(0));
+  }
+
+  private record Inode(long number, int links, long bytes) {}
+
+  private static List<Inode> inodes(Path directory) throws IOException {
+    List<Inode> inodes = new ArrayList<>();
+    for (Path file : list(directory)) {
       Map<String, Object> stat = Files.readAttributes(file, "unix:ino,nlink,size");
-      if (links.merge(stat.get("ino"), 1, Integer::sum).equals(stat.get("nlink"))) {
-        bytes += (Long) stat.get("size");
-      }
+      inodes.add(
+          new Inode((Long) stat.get("ino"), (Integer) stat.get("nlink"), (Long) stat.get("size")));
     }
-    return bytes;
+    return inodes;
   }
 }

@@ -15,7 +15,6 @@ import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.EntryCodec;
-import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.TabletStore;
@@ -97,11 +96,7 @@ public final class LogReplay implements AutoCloseable {
   /** A replica can apply a committed entry before its own disk has it. */
   private void awaitWritten() {
     Position applied = archive.state().applied();
-    DurableLogStorage log = archive.log();
-    BooleanSupplier written =
-        () ->
-            log.getTerm(applied.index()) == applied.term()
-                || applied.index() < log.getFirstLogIndex();
+    BooleanSupplier written = () -> archive.isLogged(applied.index(), applied.term());
     Deadline.after(WRITE_TIME).await(written);
     if (!written.getAsBoolean()) {
       throw new ReplayFailedException("this node's log is behind its state");

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -46,6 +47,12 @@ public final class ReplicaArchive implements SnapshotListener {
   private ReplicaArchive(ArchiveDirectory files, ReplicaState state) {
     this.files = files;
     this.state = state;
+    // If a snapshot was installed without an end, a later end must not pass for it.
+    files.bases().stream()
+        .reduce((older, newer) -> newer)
+        .filter(base -> base.generation() != state.tablet().generation())
+        .filter(base -> files.untilEnd(base).isEmpty())
+        .ifPresent(base -> addEnd(base.index(), base.millis()));
   }
 
   /**
@@ -62,7 +69,7 @@ public final class ReplicaArchive implements SnapshotListener {
       return wanted
           ? Optional.of(new ReplicaArchive(new ArchiveDirectory(own), state))
           : Optional.empty();
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       LOG.warn("no history is kept in {}: {}", root, e.toString());
       return Optional.empty();
     }
@@ -92,18 +99,45 @@ public final class ReplicaArchive implements SnapshotListener {
   }
 
   @Override
+  public void loading(long index, long term) {
+    if (!isLogged(index, term)) {
+      // The log will skip to that entry, and its files may hold uncommitted ones up to there.
+      installing();
+    }
+  }
+
+  @Override
   public void installing() {
-    endBefore(state.applied().index() + 1);
+    Position applied = state.applied();
+    if (isLogged(applied.index(), applied.term())) {
+      endBefore(applied.index() + 1);
+      return;
+    }
+    // The state is ahead of the log, as after a crash: only what that has given up is committed.
+    List<BaseSnapshot> bases = files.bases();
+    for (int i = 0; i < bases.size(); i++) {
+      if (i == bases.size() - 1 || bases.get(i + 1).index() >= log.getFirstLogIndex()) {
+        addEnd(bases.get(i).index(), bases.get(i).millis());
+      }
+    }
+  }
+
+  /** Whether that committed entry, and so each before it, has reached this replica's log. */
+  boolean isLogged(long index, long term) {
+    return log.getTerm(index) == term || index < log.getFirstLogIndex();
   }
 
   /** No replay may apply the entry at {@code index}. On the apply thread, before that commits. */
   public void endBefore(long index) {
-    if (ended) {
-      return;
+    if (!ended) {
+      ended = true;
+      addEnd(index - 1, state.applied().clockMillis());
     }
-    ended = true;
+  }
+
+  private void addEnd(long index, long millis) {
     try {
-      files.addEnd(index - 1, state.applied().clockMillis());
+      files.addEnd(index, millis);
     } catch (IOException e) {
       // After a restart, the tablet's generation or the audit's entry still stops a replay.
       LOG.warn("cannot record where a window of history ends: {}", e.toString());
@@ -200,9 +234,11 @@ public final class ReplicaArchive implements SnapshotListener {
         .map(i -> spans.get(i).base);
   }
 
-  /** The replicated time of the oldest base; {@link Long#MAX_VALUE} if there is none. */
-  public long oldestMillis() {
-    return files.bases().stream().mapToLong(BaseSnapshot::millis).min().orElse(Long.MAX_VALUE);
+  /** The replicated time up to which {@link #dropOldest} would drop; empty without a base. */
+  public OptionalLong oldestEndMillis() {
+    return spans().stream()
+        .mapToLong(span -> span.window.open() ? Long.MAX_VALUE : span.window.toMillis())
+        .findFirst();
   }
 
   /** Drops the oldest base, and the log up to the next. */
@@ -227,9 +263,13 @@ public final class ReplicaArchive implements SnapshotListener {
     files.log().setSuspended(false);
   }
 
-  /** The disk space that dropping everything would free. */
-  public long bytes() throws IOException {
-    return files.exclusiveBytes();
+  public ArchiveSize size() throws IOException {
+    return files.size();
+  }
+
+  /** Once the replica has stopped: from now on its directory can be deleted undisturbed. */
+  public void close() {
+    files.close();
   }
 
   Path pathOf(BaseSnapshot base) {

@@ -166,18 +166,16 @@ public final class SnapshotFiles {
   }
 
   private void installIfNewer(ReplicaState state, SnapshotReader reader) {
-    boolean verified = incoming.takeVerified(reader.load().getLastIncludedIndex());
-    if (state.applied().index() >= reader.load().getLastIncludedIndex()) {
+    long last = reader.load().getLastIncludedIndex();
+    listener.ifPresent(told -> told.loading(last, reader.load().getLastIncludedTerm()));
+    boolean verified = incoming.takeVerified(last);
+    if (state.applied().index() >= last) {
       return; // whatever has become of its files
     }
     // Entries that change voters only are in JRaft's index, but not in the tablet's.
     Path directory = Path.of(reader.getPath(), TABLET);
     long index = index(SnapshotManifest.read(directory));
     if (state.applied().index() >= index) {
-      if (verified) {
-        // The log skips those entries, and its files may hold uncommitted ones in their place.
-        listener.ifPresent(SnapshotListener::installing);
-      }
       return;
     }
     if (!verified) {

@@ -3,6 +3,9 @@ package io.raftwood.raft.jraft.pitr;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InProcessCluster;
 import io.raftwood.kv.KvCommand;
@@ -17,6 +20,8 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.storage.StorageException;
+import io.raftwood.storage.log.LogItem;
+import io.raftwood.storage.log.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,13 +115,13 @@ class ReplicaArchiveTest {
     for (Position position : hours) {
       assertReaches(position);
     }
-    long bytes = archive().bytes();
+    long bytes = archive().size().bytes();
     assertThat(bytes).isGreaterThan(12 << 20);
 
     archive().expire(Duration.ofMinutes(90));
     assertOutside(hours.get(0));
     assertReaches(hours.get(4));
-    assertThat(archive().bytes()).isLessThan(bytes - (6 << 20));
+    assertThat(archive().size().bytes()).isLessThan(bytes - (6 << 20));
   }
 
   @Test
@@ -150,6 +155,66 @@ class ReplicaArchiveTest {
     assertReaches(after);
   }
 
+  /** The crash came before the log had replaced a deposed leader's entries. */
+  @Test
+  void entriesThatASnapshotOverrulesAtAStartAreNeverReplayed() throws IOException {
+    Position first = base();
+    Position overruled = put(1);
+    Position last = base();
+    Path path = cluster.replica(0).directory().path().resolve("log");
+    cluster.stop(0);
+    try (SegmentedLog log = SegmentedLog.open(path, false)) {
+      LogEntryV2CodecFactory codec = LogEntryV2CodecFactory.getInstance();
+      LogEntry stale = codec.decoder().decode(log.read(last.index()).orElseThrow());
+      log.cutAfter(first.index());
+      for (long index = overruled.index(); index <= last.index(); index++) {
+        stale.setId(new LogId(index, last.term() - 1));
+        stale.setChecksum(stale.checksum());
+        log.append(index, List.of(new LogItem(false, codec.encoder().encode(stale))));
+      }
+    }
+    cluster.start(0);
+    restart(true);
+
+    assertOutside(overruled);
+    assertReaches(first);
+    base();
+    assertReaches(put(1));
+  }
+
+  @Test
+  void aSnapshotThatLeavesTheStateEndsAWindowIfTheLogLacksItsEntry() throws IOException {
+    Position own = base();
+    archive().loading(own.index(), own.term());
+    Position before = put(1);
+    archive().loading(before.index() + 1, before.term() + 1);
+    assertOutside(put(1));
+    assertReaches(before);
+  }
+
+  @Test
+  void aLaterEndDoesNotHideAnInstallThatRecordedNone() throws IOException {
+    Position before = base();
+    Path snapshot = archive().pathOf(archive().spans().get(0).base());
+    cluster.stopReplica(0);
+    cluster.tablets(0).install("data-0", snapshot).close();
+    restart(true);
+    Position after = put(1);
+    commit(KernelCommand.Barrier.AUDIT.toCommand());
+
+    assertOutside(after);
+    assertReaches(before);
+  }
+
+  @Test
+  void theArchiveOfAStoppedReplicaLeavesItsFilesToWhoeverDeletesIt() throws IOException {
+    base();
+    Path kept = archive().pathOf(archive().spans().get(0).base());
+    cluster.stopReplica(0);
+    archive().suspend();
+    assertThat(kept).exists();
+  }
+
   @Test
   void aCancelledOrDamagedReplayLeavesNothingBehind() throws IOException {
     base();
@@ -172,7 +237,7 @@ class ReplicaArchiveTest {
     base();
     archive().suspend();
     assertOutside(base());
-    assertThat(archive().bytes()).isZero();
+    assertThat(archive().size().bytes()).isZero();
     archive().resume();
     assertReaches(base());
 

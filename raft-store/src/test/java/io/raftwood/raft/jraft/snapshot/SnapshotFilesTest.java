@@ -77,7 +77,7 @@ class SnapshotFilesTest {
 
   /** Its log may keep a deposed leader's entries where the group has changes of voters. */
   @Test
-  void aCopyThatSkipsEntriesIsAnnouncedEvenIfTheTabletStays() throws IOException {
+  void aSnapshotThatSkipsEntriesIsAnnouncedEvenIfTheTabletStays() throws IOException {
     Files.delete(stored.tablet().resolve(SnapshotManifest.FILE_NAME));
     SnapshotFiles.writeManifest(stored.tablet(), "g", Position.ZERO, Map.of());
     List<String> calls = new ArrayList<>();
@@ -93,11 +93,13 @@ class SnapshotFilesTest {
             new ReplicaState(
                 "g", new InMemoryTablets(), List.of(), new BarrierHashes(Runnable::run))) {
       files.load(state, reader);
-      assertThat(calls).as("its own snapshot, at a start").isEmpty();
+      assertThat(calls)
+          .as("at a start, perhaps after a crash in a copy")
+          .containsExactly("loading");
       stored.incoming.verified(9);
       files.load(state, reader);
     }
-    assertThat(calls).containsExactly("installing");
+    assertThat(calls).containsExactly("loading", "loading");
   }
 
   private Status finish() {
