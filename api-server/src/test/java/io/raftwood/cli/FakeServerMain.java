@@ -1,5 +1,7 @@
 package io.raftwood.cli;
 
+import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.ServerConfig;
@@ -14,7 +16,7 @@ import java.util.Optional;
 
 /**
  * A process that looks like a node from outside; {@code cluster.name} says how it behaves: {@code
- * fails} ends with 7, {@code never-ready} is never ready.
+ * fails} ends with 7, {@code never-ready} is never ready, in {@code n2-leads} the leader is not n1.
  */
 public final class FakeServerMain {
   private FakeServerMain() {}
@@ -32,25 +34,36 @@ public final class FakeServerMain {
     Files.createDirectories(config.node().dataDir());
     Files.writeString(config.node().dataDir().resolve("kept"), "something");
     boolean ready = !behaviour.equals("never-ready");
-    String role = config.node().name().equals("n1") ? "LEADER" : "FOLLOWER";
+    String leader = behaviour.equals("n2-leads") ? "n2" : "n1";
+    String role = config.node().name().equals(leader) ? "LEADER" : "FOLLOWER";
     HttpServer server =
         HttpServer.create(new InetSocketAddress(config.http().host(), config.http().port()), 0);
     serve(server, "/readyz", ready ? 200 : 503, ready ? "ok\n" : "[-]raft-leader no leader\n");
-    serve(
-        server,
-        "/admin/status",
-        200,
-        "{\"cluster\":{\"id\":\"c1\",\"epoch\":7,\"nodes\":[{\"name\":\"n1\"}]},\"replicas\":["
-            + "{\"node\":\""
-            + config.node().name()
-            + "\",\"group\":\"data-0\",\"role\":\""
-            + role
-            + "\"}]}");
+    HttpContext status =
+        serve(
+            server,
+            "/admin/status",
+            200,
+            "{\"cluster\":{\"id\":\"c1\",\"epoch\":7,\"nodes\":[{\"name\":\"n1\"}]},\"replicas\":["
+                + "{\"node\":\""
+                + config.node().name()
+                + "\",\"group\":\"data-0\",\"role\":\""
+                + role
+                + "\"}]}");
+    if (config.auth().enabled()) {
+      status.setAuthenticator(
+          new BasicAuthenticator("fake") {
+            @Override
+            public boolean checkCredentials(String user, String password) {
+              return user.equals("ada") && password.equals("secret");
+            }
+          });
+    }
     server.start();
   }
 
-  private static void serve(HttpServer server, String path, int status, String body) {
-    server.createContext(
+  private static HttpContext serve(HttpServer server, String path, int status, String body) {
+    return server.createContext(
         path,
         exchange -> {
           byte[] bytes = body.getBytes(StandardCharsets.UTF_8);

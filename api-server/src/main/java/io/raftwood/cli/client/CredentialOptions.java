@@ -6,6 +6,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
@@ -66,6 +67,15 @@ public final class CredentialOptions {
   public Identity identity() {
     Encryption encryption = new Encryption(ca, certificate, key);
     return new Identity(user.flatMap(name -> header(name, encryption)), encryption);
+  }
+
+  /** The identity in the variables of user and password, for commands without these options. */
+  public static Identity ofVariables(Map<String, String> variables) {
+    Optional<String> authorization =
+        Optional.ofNullable(variables.get("RAFTWOOD_USER"))
+            .filter(name -> variables.containsKey(VARIABLE))
+            .map(name -> header(name, variables.get(VARIABLE)));
+    return new Identity(authorization, Encryption.none());
   }
 
   private Optional<String> header(String name, Encryption encryption) {

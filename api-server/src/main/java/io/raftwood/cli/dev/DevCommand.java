@@ -1,16 +1,12 @@
 package io.raftwood.cli.dev;
 
-import io.raftwood.cli.admin.StatusReport;
-import io.raftwood.cli.client.ApiResponse;
-import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.Pause;
-import io.raftwood.cli.node.TextTable;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,21 +36,21 @@ import picocli.CommandLine.Spec;
     footer = {
       "  raftwood dev                        three nodes, HTTP 8082 8083 8084, data in ./data",
       "  raftwood dev --detach --groups 3    returns when ready; three data groups",
-      "  raftwood dev kill 2                 SIGKILL for the second node ...",
-      "  raftwood dev start 2                ... and restart it",
+      "  raftwood dev kill leader            SIGKILL for the leader ...",
+      "  raftwood dev start                  ... and restart it",
       "  raftwood dev stop && raftwood dev --fresh",
       "  raftwood dev --set raft.election-timeout=500ms --set log.level=debug",
       "",
       "Options can be given as variables: RAFTWOOD_DEV_DATA, RAFTWOOD_DEV_GROUPS, ...",
-      "So can settings for all nodes: RAFTWOOD_HUSTDB_STRICT=true raftwood dev."
+      "So can settings for all nodes: RAFTWOOD_HUSTDB_STRICT=true raftwood dev.",
+      "With authentication on, finding leaders needs RAFTWOOD_USER and RAFTWOOD_PASSWORD."
     })
 public final class DevCommand implements Runnable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration WATCH = Duration.ofMillis(300);
-  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
+  private static final String RUNNING_NODE = "Number of the node, or 'leader' (of data-0).";
 
   private final CliContext context;
-  private final NodeClient client = new NodeClient();
 
   /** Redis ports by node name, for the nodes that have one. */
   private Map<String, Integer> redisPorts = Map.of();
@@ -172,8 +168,7 @@ public final class DevCommand implements Runnable {
   int status() {
     DevCluster cluster = existing();
     printTable(cluster);
-    boolean all = cluster.nodes().stream().allMatch(node -> state(node).equals("ready"));
-    return all ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    return statusOf(cluster).allReady() ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 
   @Command(
@@ -181,7 +176,7 @@ public final class DevCommand implements Runnable {
       mixinStandardHelpOptions = true,
       description = "Stops all nodes, or one, with SIGTERM, and with SIGKILL after 30 seconds.")
   void stop(
-      @Parameters(arity = "0..1", paramLabel = "N", description = "Number of the node.")
+      @Parameters(arity = "0..1", paramLabel = "N", description = RUNNING_NODE)
           Optional<String> which) {
     DevCluster cluster = existing();
     List<DevNode> some = which.isPresent() ? List.of(node(cluster, which.get())) : cluster.nodes();
@@ -199,7 +194,7 @@ public final class DevCommand implements Runnable {
       name = "kill",
       mixinStandardHelpOptions = true,
       description = "Kills a node with SIGKILL, without a graceful shutdown.")
-  void kill(@Parameters(paramLabel = "N", description = "Number of the node.") String which) {
+  void kill(@Parameters(paramLabel = "N", description = RUNNING_NODE) String which) {
     DevNode node = node(existing(), which);
     if (!DevProcesses.kill(node)) {
       throw new CommandFailedException(ExitCode.FAILED, node.name() + " is not running");
@@ -210,18 +205,25 @@ public final class DevCommand implements Runnable {
   @Command(
       name = "start",
       mixinStandardHelpOptions = true,
-      description = "Starts a node; returns when it is ready or says why it is not.")
-  void start(@Parameters(paramLabel = "N", description = "Number of the node.") String which) {
-    DevNode node = node(existing(), which);
-    if (DevProcesses.running(node).isEmpty()) {
-      DevProcesses.requireFreePorts(List.of(node), () -> "; a node keeps its ports.");
-    }
-    startAll(List.of(node), new DevProcesses(context.launch().get()));
-    out().println(node.name() + " is ready on http://" + node.node().http());
+      description =
+          "Starts all nodes that are down, or one, with the settings that they had;"
+              + " returns when they are ready or says why not.")
+  void start(
+      @Parameters(arity = "0..1", paramLabel = "N", description = "Number of the node.")
+          Optional<String> which) {
+    DevCluster cluster = existing();
+    List<DevNode> some = which.isPresent() ? List.of(node(cluster, which.get())) : cluster.nodes();
+    List<DevNode> down =
+        some.stream().filter(node -> DevProcesses.running(node).isEmpty()).toList();
+    DevProcesses.requireFreePorts(down, () -> "; a node keeps its ports.");
+    List<DevNode> awaited = down.isEmpty() ? some : down;
+    startAll(awaited, new DevProcesses(context.launch().get()));
+    awaited.forEach(
+        node -> out().println(node.name() + " is ready on http://" + node.node().http()));
   }
 
   private void startAll(List<DevNode> some, DevProcesses processes) {
-    ReadyWait wait = new ReadyWait(client, err(), System.console() != null);
+    ReadyWait wait = new ReadyWait(new NodeClient(), err(), System.console() != null);
     some.forEach(node -> wait.start(node, processes));
     wait.await(Duration.ofSeconds(timeoutSeconds));
   }
@@ -291,7 +293,7 @@ public final class DevCommand implements Runnable {
     String running =
         cluster.nodes().stream()
             .filter(node -> DevProcesses.running(node).isPresent())
-            .map(node -> node.name() + " (pid " + pid(node) + ")")
+            .map(node -> node.name() + " (pid " + DevStatus.pid(node) + ")")
             .collect(Collectors.joining(", "));
     if (!running.isEmpty()) {
       throw new CommandFailedException(
@@ -316,6 +318,9 @@ public final class DevCommand implements Runnable {
   }
 
   private DevNode node(DevCluster cluster, String which) {
+    if (which.equals("leader")) {
+      return statusOf(cluster).leader(Duration.ofSeconds(timeoutSeconds));
+    }
     return cluster
         .find(which)
         .orElseThrow(
@@ -359,18 +364,17 @@ public final class DevCommand implements Runnable {
   }
 
   private void printTable(DevCluster cluster) {
-    TextTable table = new TextTable("NODE", "HTTP", "PID", "STATE", "ROLE", "DATA");
-    for (DevNode node : cluster.nodes()) {
-      table.add(
-          node.name(), node.node().http(), pid(node), state(node), role(node), node.dataDir());
-    }
-    out().print(table);
+    out().print(statusOf(cluster).table());
     out().flush();
   }
 
   private void printRequests(DevCluster cluster) {
     List<DevNode> all = cluster.nodes();
     out().println("\nConsole: http://" + all.get(0).node().http() + "/console");
+    if (new DevStatus(all, new NodeClient()).needsLogin()) {
+      out().println("\nAuthentication is on. 'raftwood user add NAME' creates a user.");
+      return;
+    }
     out().println("\nTry:");
     String[] requests = {
       "curl -i -X PUT --data-binary hello 'http://%s/put?key=greeting'",
@@ -387,33 +391,9 @@ public final class DevCommand implements Runnable {
         .ifPresent(port -> out().println("  redis-cli -p " + port + " get greeting"));
   }
 
-  private static String pid(DevNode node) {
-    return DevProcesses.running(node).map(process -> Long.toString(process.pid())).orElse("-");
-  }
-
-  private String state(DevNode node) {
-    if (DevProcesses.running(node).isEmpty()) {
-      return "down";
-    }
-    try {
-      String endpoint = node.node().http().toString();
-      int status = client.get(endpoint, "/readyz", STATUS_TIMEOUT).status();
-      return status == 200 ? "ready" : "not ready";
-    } catch (IOException e) {
-      return "no response";
-    }
-  }
-
-  private String role(DevNode node) {
-    try {
-      String endpoint = node.node().http().toString();
-      ApiResponse response = client.send(endpoint, ClusterStatus.REQUEST, STATUS_TIMEOUT);
-      return response.status() == 200
-          ? StatusReport.parse(response.text()).roleOf(node.name())
-          : "-";
-    } catch (IOException | CommandFailedException e) {
-      return "-";
-    }
+  private DevStatus statusOf(DevCluster cluster) {
+    return new DevStatus(
+        cluster.nodes(), new NodeClient(CredentialOptions.ofVariables(context.environment())));
   }
 
   private Path dir() {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,25 @@ class DevCommandIT {
     assertThat(dir.resolve("mine.txt")).exists();
     assertThat(dir.resolve("n1/old")).doesNotExist();
     assertThat(dir.resolve("n3")).doesNotExist();
+  }
+
+  @Test
+  void killsTheLeaderBehindALoginAndRestartsItWithItsSettings() {
+    CliRun start =
+        dev("--detach", "--nodes=2", "--set=auth.enabled=true", "--set=cluster.name=n2-leads");
+    assertThat(start.out()).contains("raftwood user add").doesNotContain("curl");
+
+    CliRun anonymous = dev("kill", "leader");
+    assertThat(anonymous.exitCode()).isEqualTo(1);
+    assertThat(anonymous.err()).contains("set RAFTWOOD_USER and RAFTWOOD_PASSWORD");
+
+    assertThat(loggedIn("kill", "leader").out()).isEqualTo("killed n2\n");
+    CliRun again = loggedIn("kill", "leader");
+    assertThat(again.exitCode()).isEqualTo(3);
+    assertThat(again.err()).contains("data-0 has no leader");
+
+    assertThat(dev("start").out()).startsWith("n2 is ready").hasLineCount(1);
+    assertThat(loggedIn("status").out()).containsPattern("n2 .* leader of data-0");
   }
 
   @Test
@@ -197,6 +217,11 @@ class DevCommandIT {
   private void assertNothingRuns() {
     assertThat(DevCluster.open(dir).orElseThrow().nodes())
         .allMatch(node -> DevProcesses.running(node).isEmpty());
+  }
+
+  private CliRun loggedIn(String... args) {
+    Map<String, String> login = Map.of("RAFTWOOD_USER", "ada", "RAFTWOOD_PASSWORD", "secret");
+    return CliRun.with(config -> 0, login, arguments(args));
   }
 
   private CliRun dev(String... args) {
