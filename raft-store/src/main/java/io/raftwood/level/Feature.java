@@ -150,6 +150,12 @@ public enum Feature {
   EVEN_RANDOM_KEYS(8),
   /** In scripts and transactions, {@code SCAN} with a type counts objects of other types too. */
   SHORT_TYPED_SCANS(8),
+  /** In scripts and transactions, listings and flushes skip the slots of an empty database. */
+  EMPTY_LISTINGS(8),
+
+  /** The cursor of a listing by folder may point into a folder that was not listed yet. */
+  CURSORS_IN_FOLDERS(8),
+
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

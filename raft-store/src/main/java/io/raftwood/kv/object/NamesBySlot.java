@@ -6,6 +6,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
@@ -13,7 +14,6 @@ import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * A walk over the live keys and objects of a group that has all slots, by ascending slot. It reads
@@ -36,8 +36,11 @@ public final class NamesBySlot implements AutoCloseable {
 
   /** Gives {@code taker} the strings of {@code slot}, until it returns false. */
   public void strings(int slot, Predicate<Bytes> taker) {
+    if (slot < keys.nextSlot) {
+      return;
+    }
     keys.forEach(
-        () -> RowKeys.keysWithPrefix(slot, prefix),
+        RowKeys.keysWithPrefix(slot, prefix),
         (key, value) -> {
           RecordId id = RowKeys.recordId(key);
           return !RecordLocation.withoutValue(context.view(), id, value).liveAt(context.clock())
@@ -47,8 +50,11 @@ public final class NamesBySlot implements AutoCloseable {
 
   /** Like {@link #strings}, for the objects of {@code type}; empty = of any. */
   public void objects(int slot, Optional<ObjectType> type, Predicate<Bytes> taker) {
+    if (slot < heads.nextSlot) {
+      return;
+    }
     heads.forEach(
-        () -> ObjectKeys.heads(slot, prefix),
+        ObjectKeys.heads(slot, prefix),
         (key, value) -> {
           ObjectRow row = ObjectRow.decode(value);
           if (type.orElse(row.type()) != row.type()) {
@@ -74,17 +80,16 @@ public final class NamesBySlot implements AutoCloseable {
   private final class Rows {
     private final KeyRange all;
     private Optional<StorageCursor> cursor = Optional.empty();
-    private boolean ended;
+
+    /** The slot of the cursor's row: earlier ones have no more. */
+    private int nextSlot;
 
     Rows(KeyRange all) {
       this.all = all;
     }
 
-    void forEach(Supplier<KeyRange> wanted, BiPredicate<Bytes, Bytes> taker) {
-      if (ended) {
-        return;
-      }
-      KeyRange range = wanted.get();
+    void forEach(KeyRange range, BiPredicate<Bytes, Bytes> taker) {
+      boolean ended = false;
       if (cursor.isEmpty() || cursor.get().key().compareTo(range.from()) < 0) {
         close();
         seeks.run();
@@ -95,6 +100,13 @@ public final class NamesBySlot implements AutoCloseable {
       while (!ended && range.contains(rows.key()) && taker.test(rows.key(), rows.value())) {
         ended = !rows.next();
       }
+      nextSlot = ended ? Slot.COUNT : slotOf(rows.key());
+    }
+
+    /** The bounds of all rows end with a slot. */
+    private int slotOf(Bytes key) {
+      int end = all.from().length();
+      return key.at(end - 2) << Byte.SIZE | key.at(end - 1);
     }
 
     void close() {

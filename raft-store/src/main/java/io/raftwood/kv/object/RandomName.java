@@ -55,6 +55,9 @@ public final class RandomName {
 
   private Optional<Bytes> pick(IntConsumer charge) {
     long size = Databases.size(0, context.view());
+    if (size == 0) {
+      return Optional.empty();
+    }
     int runs = (int) Math.min(Slot.COUNT, Long.highestOneBit(size / RUN_NAMES | 1));
     int width = Slot.COUNT / runs;
     long first = random.getAsLong();

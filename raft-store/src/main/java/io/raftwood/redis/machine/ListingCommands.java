@@ -10,6 +10,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.GlobPattern;
@@ -47,6 +48,7 @@ final class ListingCommands {
 
   private final CommandContext context;
   private final WorkLimit limit;
+  private boolean seekPaid;
 
   private ListingCommands(CommandContext context) {
     this.context = context;
@@ -82,14 +84,34 @@ final class ListingCommands {
       return flush(clear.databases(context.database()));
     }
     return listing instanceof RedisListing.Size
-        ? new RedisReply.Number(
-            Databases.size(context.database(), context.found(0).context().view()))
+        ? new RedisReply.Number(size(context.database()))
         : randomKey();
   }
 
   private NamesBySlot names(int database, Bytes prefix) {
-    return new NamesBySlot(
-        context.found(database).context(), prefix, () -> context.account().steps(SEEK_STEPS));
+    return new NamesBySlot(context.found(database).context(), prefix, this::chargeSeek);
+  }
+
+  private void chargeSeek() {
+    context.account().steps(seekPaid ? 0 : SEEK_STEPS);
+    seekPaid = false;
+  }
+
+  /** Has the price of the first seek, and stands in for it: no walk costs more than at level 7. */
+  private boolean isKnownEmpty(int database) {
+    if (!has(Feature.EMPTY_LISTINGS)) {
+      return false;
+    }
+    WorkAccount account = context.account();
+    long paidAt = account.spent() + (long) SEEK_STEPS * WorkAccount.STEP_BYTES;
+    long size = size(database);
+    account.steps(Math.max(0, paidAt - account.spent()) / WorkAccount.STEP_BYTES);
+    seekPaid = true;
+    return size == 0;
+  }
+
+  private long size(int database) {
+    return Databases.size(database, context.found(0).context().view());
   }
 
   private boolean has(Feature feature) {
@@ -103,6 +125,9 @@ final class ListingCommands {
 
   /** Gives {@code taker} the names from the slot {@code first} on, until it returns false. */
   private void forEach(int database, Bytes prefix, int first, Predicate<Bytes> taker) {
+    if (isKnownEmpty(database)) {
+      return;
+    }
     AtomicBoolean more = new AtomicBoolean(true);
     Predicate<Bytes> noting =
         name -> {
@@ -143,6 +168,9 @@ final class ListingCommands {
     Optional<ObjectType> type = scan.objectType();
     Bytes prefix = prefix(scan.pattern());
     ScannedNames matching = new ScannedNames(scan.from(), MemoryMeter::use);
+    if ((strings || objects) && isKnownEmpty(context.database())) {
+      return matching.reply();
+    }
     AtomicLong looked = new AtomicLong();
     try (NamesBySlot names = names(context.database(), prefix)) {
       for (int slot = scan.from().slot(); slot < matching.end().slotBehind(); slot++) {
@@ -201,8 +229,11 @@ final class ListingCommands {
     if (flush.isEmpty() || FlushMachine.isRefused(flush.get(), context.found(0).context().view())) {
       return RedisErrors.flushRefusal(databases.get(0));
     }
+    boolean mayHaveReceipts = true;
     for (int database : databases) {
-      ReceiptCommands.flush(context, database);
+      if (mayHaveReceipts || !has(Feature.EMPTY_LISTINGS)) {
+        mayHaveReceipts = ReceiptCommands.forgetPopped(context, database);
+      }
       KeyWriter writer = new KeyWriter(context.stored(database).context());
       forEach(
           database,

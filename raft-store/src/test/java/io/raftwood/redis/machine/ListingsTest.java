@@ -6,24 +6,31 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
+import io.raftwood.storage.OverlayBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on all keys of a database, in scripts and transactions. */
@@ -172,7 +180,11 @@ class ListingsTest {
         new ReplicatedRedisStore(
             redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST));
     for (String call : List.of("keys *", "scan 0", "randomkey", "flushdb")) {
-      assertThat(eval(0, "for i = 1, 100 do redis.call(unpack(ARGV)) end", call))
+      assertThat(
+              eval(
+                  0,
+                  "for i = 1, 100 do redis.call('set', 'k', 1) redis.call(unpack(ARGV)) end",
+                  call))
           .isEqualTo(RedisErrors.SCRIPT_WORK);
     }
   }
@@ -239,5 +251,51 @@ class ListingsTest {
         .isEqualTo(RedisReply.Error.of("This Redis command is not allowed from script"));
     assertThat(new RedisMachine().queryLevel(InvocationCodec.encode(keys.invocation())))
         .isEqualTo(FeatureLevel.RELEASE_1_1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flushall, 569344",
+    "flushdb, 35584",
+    "keys *, 35332",
+    "scan 0, 35332",
+    "randomkey, 56864"
+  })
+  void anEmptyDatabaseIsCheapButNotFree(String call, long atLevelSeven) {
+    assertThat(price(7, call)).isEqualTo(atLevelSeven);
+    assertThat(price(8, call)).isBetween(256L, atLevelSeven / 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flushall, 575685",
+    "flushdb, 41925",
+    "keys *, 37232",
+    "keys b*, 39756",
+    "scan 0 count 1 type string, 4954",
+    "scan 0 type none, 32772",
+    "dbsize, 361"
+  })
+  void theCheckForEmptinessRaisesNoPrice(String call, long atLevelSeven) {
+    redis.call("mset", "a", "1", "b", "2", "c", "3");
+    redis.call("sadd", "s", "m");
+    assertThat(price(7, call)).isEqualTo(atLevelSeven);
+    assertThat(price(8, call)).isLessThanOrEqualTo(atLevelSeven);
+  }
+
+  private long price(int level, String call) {
+    WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
+    OverlayBatch rows = OverlayBatch.keepingLargeRows(redis.tablet());
+    ApplyContext applying =
+        new ApplyContext(
+            MeteredBatch.ofTransaction(rows, account, level), 100, redis.clockMillis(), level);
+    Invocation invocation =
+        ((GenericCommand) CommandTable.listingWithin(words(call), 0))
+            .invocation()
+            .flushing(DatabaseSet.ALL.bits());
+    CommandContext context =
+        new CommandContext(new CommandTable.AtLevel(level), invocation, applying, () -> applying);
+    assertThat(context.delegate(words(call))).isNotInstanceOf(RedisReply.Error.class);
+    return account.spent();
   }
 }

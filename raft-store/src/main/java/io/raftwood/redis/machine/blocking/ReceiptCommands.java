@@ -172,14 +172,25 @@ public final class ReceiptCommands {
     return () -> first.getAndSet(false) || context.account().spent() < WORK_ENOUGH;
   }
 
-  /** Keeps the elements that were popped from keys of {@code database} from going back. */
-  public static RedisReply flush(CommandContext context, int database) {
-    if (StoredReceipts.owners(context.found(0).context().view()).values().stream()
-        .anyMatch(count -> count > 0)) {
+  private static RedisReply flush(CommandContext context, int database) {
+    forgetPopped(context, database);
+    return RedisReply.OK;
+  }
+
+  /**
+   * Keeps the elements that were popped from keys of {@code database} from going back.
+   *
+   * @return whether the group has receipts, of any database
+   */
+  public static boolean forgetPopped(CommandContext context, int database) {
+    boolean any =
+        StoredReceipts.owners(context.found(0).context().view()).values().stream()
+            .anyMatch(count -> count > 0);
+    if (any) {
       ApplyContext apply = context.stored(database).context();
       new PoppedKeys(apply.batch()).forgetAll(apply.revision());
     }
-    return RedisReply.OK;
+    return any;
   }
 
   private static RedisReply owners(CommandContext context, Bytes nothing) {
