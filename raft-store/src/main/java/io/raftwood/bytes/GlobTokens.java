@@ -97,6 +97,24 @@ final class GlobTokens {
     return prefix.toBytes();
   }
 
+  int size() {
+    return tokens.length;
+  }
+
+  boolean isStar(int index) {
+    return tokens[index] == ANY_BYTES;
+  }
+
+  boolean isAnyByte(int index) {
+    return tokens[index] == ANY_BYTE;
+  }
+
+  /** The bytes that the literal or set at {@code index} accepts. */
+  int[] accepted(int index) {
+    int token = tokens[index];
+    return token <= BYTE_MAX ? new int[] {token} : sets.get(token - FIRST_SET).stream().toArray();
+  }
+
   /** Implements {@link Glob#matches(Bytes, LongConsumer)}. */
   boolean matches(Bytes name, LongConsumer meter) {
     int token = 0;

@@ -2,14 +2,15 @@ package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Glob;
+import io.raftwood.bytes.GlobUnion;
 import io.raftwood.bytes.Layout;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** The pub/sub channels that a user may use: those that match one of {@code patterns}. */
-public record ChannelSet(List<Glob> patterns) {
+/** The pub/sub channels that a user may use: those that match one of some patterns. Immutable. */
+public final class ChannelSet {
   /** Small, because each script call of the user carries the patterns into the log. */
   private static final int BYTES_MAX = 512;
 
@@ -27,10 +28,15 @@ public record ChannelSet(List<Glob> patterns) {
   private static final Layout<Glob> PATTERN = f -> new Glob(f.sized(Glob::text, 1, BYTES_MAX));
 
   public static final Layout<ChannelSet> LAYOUT =
-      f -> new ChannelSet(f.list(ChannelSet::patterns, PATTERN, PATTERNS_MAX));
+      f -> new ChannelSet(f.list(set -> set.patterns, PATTERN, PATTERNS_MAX));
 
-  public ChannelSet {
-    patterns = patterns.contains(ANY) ? List.of(ANY) : List.copyOf(patterns);
+  private final List<Glob> patterns;
+
+  /** Compiled lazily, since most scripts that carry the patterns publish nothing. */
+  private volatile GlobUnion union;
+
+  public ChannelSet(List<Glob> patterns) {
+    this.patterns = patterns.contains(ANY) ? List.of(ANY) : List.copyOf(patterns);
   }
 
   /** Empty unless {@code text} follows the {@link #RULE}. */
@@ -52,14 +58,21 @@ public record ChannelSet(List<Glob> patterns) {
     return equals(ALL);
   }
 
-  /** Takes at most as many steps for each byte of {@code channel} as the patterns have bytes. */
+  /** Takes at most nine steps for each byte of {@code channel}, so I/O threads need no meter. */
   public boolean contains(Bytes channel) {
     return contains(channel, steps -> {});
   }
 
   /** Tells {@code meter} the steps of matching. A user of all channels takes none. */
   public boolean contains(Bytes channel, LongConsumer meter) {
-    return isAll() || patterns.stream().anyMatch(pattern -> pattern.matches(channel, meter));
+    return isAll() || union().matches(channel, meter);
+  }
+
+  private GlobUnion union() {
+    if (union == null) {
+      union = new GlobUnion(patterns);
+    }
+    return union;
   }
 
   /** As in Redis, a subscriber's pattern must literally be one of the user's. */
@@ -74,5 +87,20 @@ public record ChannelSet(List<Glob> patterns) {
 
   public List<String> texts() {
     return patterns.stream().map(pattern -> pattern.text().toUtf8()).toList();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ChannelSet set && patterns.equals(set.patterns);
+  }
+
+  @Override
+  public int hashCode() {
+    return patterns.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return patterns.toString();
   }
 }
