@@ -1,8 +1,11 @@
 package io.raftwood.server.replica;
 
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.Expiries;
@@ -19,12 +22,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Metrics of the keys of each database and of their expiry, from this node's replicas. */
-public final class KeyspaceMetrics {
-  private final ReplicaHost replicas;
-  private final ClusterDirectory cluster;
+public final class KeyspaceMetrics implements MultiCollector {
+  private static final String KEYS = "raftwood_database_keys";
+  private static final String LAG = "raftwood_database_expiry_lag_seconds";
+
+  private final Supplier<Map<String, StorageView>> groups;
   private final DiskReads disk;
 
   /** By group. A scrape runs on an I/O thread, so it shows these rather than wait for the disk. */
@@ -33,22 +39,16 @@ public final class KeyspaceMetrics {
   private record Sample(int database, long keys, long lagMillis) {}
 
   public KeyspaceMetrics(ReplicaHost replicas, ClusterDirectory cluster, DiskReads disk) {
-    this.cluster = cluster;
-    this.replicas = replicas;
+    this(() -> dataGroups(replicas, cluster), disk);
+  }
+
+  KeyspaceMetrics(Supplier<Map<String, StorageView>> groups, DiskReads disk) {
+    this.groups = groups;
     this.disk = disk;
   }
 
   public void register(PrometheusRegistry registry, ExpiryCounts expired) {
-    gauge(
-        registry,
-        "raftwood_database_keys",
-        "Keys, including expired ones until they are purged.",
-        sample -> (double) sample.keys());
-    gauge(
-        registry,
-        "raftwood_database_expiry_lag_seconds",
-        "For how long the oldest expired key, record or field has awaited its purge.",
-        sample -> sample.lagMillis() / 1000.0);
+    registry.register(this);
     CounterWithCallback.builder()
         .name("raftwood_database_expired_keys_total")
         .help("Expired keys that this node's replicas have purged.")
@@ -62,58 +62,67 @@ public final class KeyspaceMetrics {
         .register(registry);
   }
 
-  private void gauge(
-      PrometheusRegistry registry, String name, String help, ToDoubleFunction<Sample> value) {
-    GaugeWithCallback.builder()
-        .name(name)
-        .help(help)
-        .labelNames("group", "database")
-        .callback(
-            callback -> {
-              for (JRaftGroup group : replicas.replicas()) {
-                for (Sample sample : samples(group)) {
-                  callback.call(
-                      value.applyAsDouble(sample),
-                      group.group(),
-                      Integer.toString(sample.database()));
-                }
-              }
-            })
-        .register(registry);
+  @Override
+  public List<String> getPrometheusNames() {
+    return List.of(KEYS, LAG);
   }
 
-  private List<Sample> samples(JRaftGroup group) {
-    try {
-      if (hasKeys(group) && !group.read(StorageView::delaysScans)) {
-        disk.withoutWaiting(() -> refresh(group));
+  @Override
+  public MetricSnapshots collect() {
+    var keys =
+        GaugeSnapshot.builder()
+            .name(KEYS)
+            .help("Keys, including expired ones until they are purged.");
+    var lag =
+        GaugeSnapshot.builder()
+            .name(LAG)
+            .help("For how long the oldest expired key, record or field has awaited its purge.");
+    for (Map.Entry<String, StorageView> group : groups.get().entrySet()) {
+      for (Sample sample : samples(group.getKey(), group.getValue())) {
+        var point =
+            GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(
+                    Labels.of(
+                        "group", group.getKey(), "database", Integer.toString(sample.database())));
+        keys.dataPoint(point.value((double) sample.keys()).build());
+        lag.dataPoint(point.value(sample.lagMillis() / 1000.0).build());
       }
-    } catch (CacheMissException e) {
-      refreshLater(group);
-    } catch (TabletClosedException e) {
-      last.remove(group.group());
     }
-    return last.getOrDefault(group.group(), List.of());
+    return MetricSnapshots.of(keys.build(), lag.build());
   }
 
-  private boolean hasKeys(JRaftGroup group) {
+  private List<Sample> samples(String group, StorageView rows) {
+    try {
+      disk.withoutWaiting(() -> refresh(group, rows));
+    } catch (CacheMissException e) {
+      refreshLater(group, rows);
+    } catch (TabletClosedException e) {
+      last.remove(group);
+    }
+    return last.getOrDefault(group, List.of());
+  }
+
+  private static Map<String, StorageView> dataGroups(
+      ReplicaHost replicas, ClusterDirectory cluster) {
     return cluster.map().stream()
         .flatMap(map -> map.dataGroups().stream())
-        .anyMatch(data -> data.name().equals(group.group()));
+        .flatMap(data -> replicas.replica(data.name()).stream())
+        .collect(Collectors.toMap(JRaftGroup::group, replica -> replica.read(rows -> rows)));
   }
 
-  private void refreshLater(JRaftGroup group) {
+  private void refreshLater(String group, StorageView rows) {
     try {
       var unused =
           CompletableFuture.runAsync(
-              () -> refresh(group), task -> disk.execute(DiskReads.Lane.SHORT, task));
+              () -> refresh(group, rows), task -> disk.execute(DiskReads.Lane.SHORT, task));
     } catch (RejectedExecutionException e) {
       // The next scrape tries again.
     }
   }
 
-  private List<Sample> refresh(JRaftGroup group) {
-    List<Sample> samples = group.read(KeyspaceMetrics::sample);
-    last.put(group.group(), samples);
+  private List<Sample> refresh(String group, StorageView rows) {
+    List<Sample> samples = sample(rows);
+    last.put(group, samples);
     return samples;
   }
 
