@@ -56,11 +56,6 @@ public interface StorageView {
     return new StableView(this);
   }
 
-  /** Whether a scan would now wait for a large commit, which can take seconds. */
-  default boolean delaysScans() {
-    return false;
-  }
-
   /** The rows whose keys begin with {@code prefix}, shown without it. */
   default StorageView within(Bytes prefix) {
     return new PrefixedView(this, prefix);

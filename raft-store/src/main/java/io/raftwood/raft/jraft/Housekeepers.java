@@ -68,16 +68,10 @@ final class Housekeepers {
     if (cold.isCompletedExceptionally()) {
       throwColdFailure();
     }
-    Runnable waiting = () -> round(view, clockMillis, log, DiskReads.INLINE);
-    if (disk.threads() > 0 && view.delaysScans()) {
-      // This thread also sends the node's reports, without which others take it for dead.
-      inBackground(waiting);
-      return;
-    }
     try {
       round(view, clockMillis, log, disk);
     } catch (CacheMissException e) {
-      inBackground(waiting);
+      inBackground(() -> round(view, clockMillis, log, DiskReads.INLINE));
     }
   }
 

@@ -42,10 +42,10 @@ final class CommittedRows {
 
   private final Gaps gaps = new Gaps();
 
-  /** Write-locked during a commit; readers validate optimistically, and seldom wait. */
+  /** Write-locked while the buffers change; readers validate optimistically, and seldom wait. */
   private final StampedLock commits = new StampedLock();
 
-  /** Held while writing to RocksDB; acquired before {@link #commits}. */
+  /** Held while writing the buffer to RocksDB; acquired before {@link #commits}. */
   private final Object writing = new Object();
 
   private volatile UnwrittenRows unwritten;
@@ -55,7 +55,10 @@ final class CommittedRows {
 
   private final UnwrittenRows none;
 
-  /** Whether a large commit is bypassing the buffer; RocksDB has all earlier ones. */
+  /**
+   * Whether a large commit is bypassing the buffer. That can take seconds, so it holds no lock. The
+   * buffers are empty meanwhile and the caches may lag, so readers ask RocksDB alone.
+   */
   private volatile boolean passing;
 
   /**
@@ -95,9 +98,6 @@ final class CommittedRows {
     long before = commits.tryOptimisticRead();
     Optional<Bytes> found = before == 0 ? UNBUFFERED : buffered(key);
     if (!commits.validate(before)) {
-      if (passing) {
-        return stored(key);
-      }
       long reading = commits.readLock();
       try {
         found = buffered(key);
@@ -106,7 +106,10 @@ final class CommittedRows {
       }
     }
     CacheCounter.UNWRITTEN.count(found != UNBUFFERED);
-    return found == UNBUFFERED ? cache.get(owner, key, this::stored) : found;
+    if (found != UNBUFFERED) {
+      return found;
+    }
+    return passing ? stored(key) : cache.get(owner, key, this::stored);
   }
 
   private Optional<Bytes> buffered(Bytes key) {
@@ -164,18 +167,20 @@ final class CommittedRows {
 
   private void pass(ChangedRows changes) throws RocksDBException {
     long bytes = encodedLength(changes);
-    synchronized (writing) {
-      write();
-      passing = true;
-      long stamp = commits.writeLock();
-      try {
-        write(changes, bytes);
-      } finally {
-        writes++;
-        commits.unlockWrite(stamp);
-        passing = false;
-      }
+    write();
+    setPassing(true);
+    try {
+      write(changes, bytes);
+    } finally {
+      setPassing(false);
     }
+  }
+
+  private void setPassing(boolean now) {
+    long stamp = commits.writeLock();
+    passing = now;
+    writes++;
+    commits.unlockWrite(stamp);
   }
 
   /** The size of one commit. */
@@ -200,10 +205,7 @@ final class CommittedRows {
 
   /** Writes all buffered commits to RocksDB. */
   void write() throws RocksDBException {
-    long reading = readLock();
-    boolean written = unwritten.changes() == 0 && leaving == none;
-    commits.unlockRead(reading);
-    if (written) {
+    if (isWritten()) {
       return;
     }
     avoidWriteStall();
@@ -211,6 +213,10 @@ final class CommittedRows {
       if (leaving != none) {
         // An earlier write of these rows failed; later rows must not overtake them.
         writeLeaving();
+      }
+      if (isWritten()) {
+        // A large commit may be passing by now, and even an empty write must not overlap it.
+        return;
       }
       long stamp = commits.writeLock();
       leaving = unwritten;
@@ -221,15 +227,11 @@ final class CommittedRows {
     }
   }
 
-  boolean isPassing() {
-    return passing;
-  }
-
-  private long readLock() throws RocksDBException {
-    if (passing) {
-      avoidWriteStall();
-    }
-    return commits.readLock();
+  private boolean isWritten() {
+    long reading = commits.readLock();
+    boolean written = unwritten.changes() == 0 && leaving == none;
+    commits.unlockRead(reading);
+    return written;
   }
 
   /** In a write stall, to wait for a write to RocksDB is to wait for the disk. */
@@ -254,7 +256,7 @@ final class CommittedRows {
 
   /** Writes the buffer to RocksDB if it may hold a row in {@code range}. */
   void write(KeyRange range) throws RocksDBException {
-    long reading = readLock();
+    long reading = commits.readLock();
     boolean wanted = unwritten.mayHave(range) || leaving.mayHave(range);
     commits.unlockRead(reading);
     if (wanted) {
@@ -266,13 +268,15 @@ final class CommittedRows {
    * The first entries of a range as the commits so far left them, RocksDB's and those that wait.
    *
    * @param stored begins a walk over what RocksDB has at that moment
-   * @return empty if RocksDB has to know the rows in the range first
+   * @return empty if RocksDB has to know the rows in the range first, or a large commit is passing
    */
   Optional<StorageCursor> first(
-      KeyRange range, boolean backward, int least, Function<KeyRange, StorageCursor> stored)
-      throws RocksDBException {
-    long reading = readLock();
+      KeyRange range, boolean backward, int least, Function<KeyRange, StorageCursor> stored) {
+    long reading = commits.readLock();
     try {
+      if (passing) {
+        return Optional.empty();
+      }
       return UnwrittenStart.read(range, backward, least, leaving, unwritten)
           .map(
               start ->

@@ -101,11 +101,6 @@ final class RocksDbTablet implements Tablet {
     return cursor(range, true);
   }
 
-  @Override
-  public boolean delaysScans() {
-    return rows.isPassing();
-  }
-
   private StorageCursor cursor(KeyRange range, boolean backward) {
     return open(
         () -> {

@@ -9,8 +9,6 @@ import io.raftwood.raft.Committed;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.DiskReads;
-import io.raftwood.storage.StorageView;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,25 +75,10 @@ class HousekeepersTest {
           }
           return Optional.of(FIRST);
         };
-    assertRunsInPool(cold, new SortedMapView());
-  }
-
-  @Test
-  void theCallerDoesNotWaitForALargeCommit() {
-    StorageView committing =
-        (StorageView)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {StorageView.class},
-                (view, method, arguments) -> method.getName().equals("delaysScans"));
-    assertRunsInPool(asksFor(FIRST), committing);
-  }
-
-  private void assertRunsInPool(Housekeeper first, StorageView view) {
     CompletableFuture<Boolean> pooled = new CompletableFuture<>();
-    keepers(first, asksFor(SECOND))
+    keepers(cold, asksFor(SECOND))
         .propose(
-            view,
+            new SortedMapView(),
             0,
             (keeper, command) -> {
               pooled.complete(command.equals(FIRST) && DiskReads.isPoolThread());
