@@ -80,6 +80,21 @@ public final class RedisErrors {
   public static final RedisReply.Error SCRIPT_ADDS =
       new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
 
+  public static final Error TRANSACTION_SIZE =
+      Error.of(
+          "nothing was done: the transaction exceeds a size limit (such as 8 MiB of"
+              + " replies if it writes); split it into several transactions");
+
+  public static final Error TRANSACTION_WORK =
+      Error.of(
+          "nothing was done: the transaction exceeds the work limit; split it into several"
+              + " transactions, or raise redis.work-max");
+
+  public static final Error TRANSACTION_MEMORY =
+      Error.of(
+          "nothing was done: the transaction exceeds the memory limit of 256 MiB, about 750000"
+              + " changed rows; split it into several transactions");
+
   private RedisErrors() {}
 
   /** The error for a flush that has stopped halfway. */

@@ -12,6 +12,7 @@ import io.raftwood.redis.Footprint;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -191,7 +192,7 @@ final class DividedCommand {
     replies.add(reply);
     bytes += length(reply);
     if (command instanceof RedisTransaction && bytes > Transaction.LARGE_RESULTS_BYTES_MAX) {
-      fail(ReplicatedRedisStore.replied(TransactionSteps.TOO_MUCH), "the replies are too long");
+      fail(ReplicatedRedisStore.replied(RedisErrors.TRANSACTION_SIZE), "the replies are too long");
     } else if (bytes > RedisLimits.REPLY_BYTES_MAX) {
       fail(ReplicatedRedisStore.replied(LimitErrors.VALUES), "the values are too long");
     }

@@ -44,21 +44,6 @@ record TransactionSteps(StorePolicy policy) {
           "the reply would have more than %d bytes, nothing was changed: use a smaller count"
               .formatted(Transaction.LARGE_RESULTS_BYTES_MAX));
 
-  static final RedisReply TOO_MUCH =
-      RedisReply.Error.of(
-          "nothing was done: the transaction exceeds a size limit (such as 8 MiB of"
-              + " replies if it writes); split it into several transactions");
-
-  private static final RedisReply TOO_MUCH_WORK =
-      RedisReply.Error.of(
-          "nothing was done: the transaction exceeds the work limit; split it into several"
-              + " transactions, or raise redis.work-max");
-
-  private static final RedisReply TOO_MUCH_MEMORY =
-      RedisReply.Error.of(
-          "nothing was done: the transaction exceeds the memory limit of 256 MiB, about 750000"
-              + " changed rows; split it into several transactions");
-
   /** One command that replies with a value, which may be longer than a plain result. */
   static Transaction alone(Step step, boolean longReply) {
     return longReply
@@ -180,8 +165,10 @@ record TransactionSteps(StorePolicy policy) {
           : new RedisReply.Array(done.results().stream().map(RedisReplyCodec::decode).toList());
     }
     if (result instanceof TransactionResult.Exceeded exceeded) {
-      return exceeded.memory() ? TOO_MUCH_MEMORY : TOO_MUCH_WORK;
+      return exceeded.memory() ? RedisErrors.TRANSACTION_MEMORY : RedisErrors.TRANSACTION_WORK;
     }
-    return result instanceof TransactionResult.TooLong ? TOO_MUCH : RedisErrors.CROWDED;
+    return result instanceof TransactionResult.TooLong
+        ? RedisErrors.TRANSACTION_SIZE
+        : RedisErrors.CROWDED;
   }
 }

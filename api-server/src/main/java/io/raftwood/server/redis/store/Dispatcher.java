@@ -6,8 +6,6 @@ import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
@@ -39,7 +37,6 @@ public final class Dispatcher implements ConnectionStore {
   private final LimitGate limits;
   private final ReadOffload offload;
   private final ScriptGuard guard;
-  private final ScriptRequests scripts;
   private final RestoreRequests restores;
 
   /** Decoded payloads are charged to {@code memory}. */
@@ -53,7 +50,7 @@ public final class Dispatcher implements ConnectionStore {
     leases = backend.leases();
     limits = backend.limits();
     offload = new ReadOffload(this::send, threads);
-    scripts = new ScriptRequests(this::toGroups, loaded);
+    ScriptRequests scripts = new ScriptRequests(this::toGroups, loaded);
     guard = new ScriptGuard(scripts::execute, System::nanoTime, registry);
     restores = new RestoreRequests(groups, threads, memory);
   }
@@ -95,11 +92,8 @@ public final class Dispatcher implements ConnectionStore {
 
   private CompletableFuture<Replicated<RedisReply>> send(
       RedisCommand command, RequestOptions options) {
-    if (command instanceof GenericCommand script && script.has(CommandFlag.SCRIPT)) {
-      return guard.execute(script, options);
-    }
     return ScriptRequests.isOfScripts(command)
-        ? scripts.execute(command, options)
+        ? guard.execute(command, options)
         : toGroups(command, options);
   }
 

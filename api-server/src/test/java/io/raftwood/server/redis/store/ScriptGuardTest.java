@@ -8,6 +8,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.LimitErrors;
@@ -15,11 +16,16 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.Dialogue;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -93,6 +99,45 @@ class ScriptGuardTest {
     }
   }
 
+  @Test
+  void aScriptInATransactionPausesAndIsPaused() {
+    ScriptGuard guard = withLittleWork(new PrometheusRegistry());
+    assertThat(multi(guard, "return 1", "while 1 do end")).contains("limit of steps");
+    assertThat(multi(guard, "redis.call('set', 'k', 1)", "while 1 do end")).contains("TRYAGAIN");
+    assertThat(call(guard, "eval", "while 1 do end", "0").toString()).contains("TRYAGAIN");
+    assertThat(call(guard, "eval", "return 1", "0")).isEqualTo(new RedisReply.Number(1));
+    assertThat(call(guard, "eval", "return redis.call('get', 'k')", "0")).isEqualTo(RedisReply.NIL);
+  }
+
+  @Test
+  void aTransactionOverItsSharedLimitPausesButNotItsParts() {
+    PrometheusRegistry registry = new PrometheusRegistry();
+    ScriptGuard guard = withLittleWork(registry);
+    String[] scripts = Collections.nCopies(20, "for i = 1, 10000 do end").toArray(String[]::new);
+    assertThat(multi(guard, scripts)).contains("exceeds the work limit");
+    assertThat(multi(guard, scripts)).contains("TRYAGAIN");
+    assertThat(multi(guard, scripts[0])).doesNotContain("Error");
+    assertThat(((CounterSnapshot) registry.scrape().get(0)).getDataPoints())
+        .filteredOn(point -> point.getValue() == 1)
+        .extracting(point -> point.getLabels().get("limit"))
+        .containsExactly("size");
+  }
+
+  private static ScriptGuard withLittleWork(PrometheusRegistry registry) {
+    InMemoryRedis redis = new InMemoryRedis();
+    StorePolicy policy = new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST);
+    return new ScriptGuard(new ReplicatedRedisStore(redis, redis, policy), () -> 0, registry);
+  }
+
+  private static String multi(ScriptGuard guard, String... scripts) {
+    List<RedisCommand> calls = Stream.of(scripts).map(text -> parse("eval", text, "0")).toList();
+    return guard
+        .execute(new RedisTransaction(Map.of(), calls), TestOptions.INLINE)
+        .join()
+        .value()
+        .toString();
+  }
+
   /** As in a cluster, a bundle is rejected as a whole. */
   private static TestRedis atLevelFive() throws IOException {
     InMemoryRedis redis = new InMemoryRedis(5);
@@ -111,8 +156,10 @@ class ScriptGuardTest {
   }
 
   private static RedisReply call(ScriptGuard guard, String... arguments) {
-    RedisCommand command =
-        CommandTable.parse(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
-    return guard.execute((GenericCommand) command, TestOptions.INLINE).join().value();
+    return guard.execute(parse(arguments), TestOptions.INLINE).join().value();
+  }
+
+  private static RedisCommand parse(String... arguments) {
+    return CommandTable.parse(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
   }
 }
