@@ -65,7 +65,8 @@ final class DatabaseShard {
         id.ownership().epoch(),
         id.database(),
         Math.max(0, bytes - leavingBytes),
-        mayEvict);
+        mayEvict,
+        bytes == 0 || pool.isExhausted());
   }
 
   /**

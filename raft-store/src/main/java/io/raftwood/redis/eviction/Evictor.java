@@ -90,7 +90,7 @@ public final class Evictor {
     UsageReport after = new UsageReport(parts(), own.evicted(), own.reads());
     after.parts().forEach(part -> board.put(part, nanos));
     board.prune(limits, groups, nanos);
-    gate.update(limits, host.rule(), board::bytes);
+    gate.update(limits, host.rule(), board, nanos);
     if (!after.isEmpty()) {
       host.broadcast(after);
     }

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntToLongFunction;
 
 /**
  * The limits as a node's Redis requests meet them. It says which writes must wait or be refused,
@@ -28,10 +27,16 @@ import java.util.function.IntToLongFunction;
  * read.
  */
 public final class LimitGate {
-  /** How long writes wait for eviction. After that they are refused until it has caught up. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /** How long a full database lets writes wait, before it refuses them until there is room. */
+  private static final Duration PATIENCE = UsageBoard.VALIDITY;
 
-  private final Duration patience;
+  /** The same while no key can go: enough for the groups to search once more. */
+  private static final Duration PATIENCE_IF_EXHAUSTED = Duration.ofSeconds(2);
+
+  /** What a waiting write keeps of its timeout, for its commit. */
+  private static final Duration RESERVE = Duration.ofSeconds(2);
+
+  private final Duration reserve;
   private final LongAdder evicted = new LongAdder();
   private volatile List<DatabaseLimit> limits =
       Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE);
@@ -44,7 +49,7 @@ public final class LimitGate {
    *
    * @param waited completes when there is room again, or waiting for it has become pointless
    */
-  public record Full(int database, CompletableFuture<Void> waited) {
+  public record Full(int database, long sinceNanos, CompletableFuture<Void> waited) {
     /** Begins as Redis' error does, which some clients look for. */
     public RedisReply error() {
       return new RedisReply.Error(
@@ -56,11 +61,11 @@ public final class LimitGate {
   }
 
   public LimitGate() {
-    this(PATIENCE);
+    this(RESERVE);
   }
 
-  LimitGate(Duration patience) {
-    this.patience = patience;
+  LimitGate(Duration reserve) {
+    this.reserve = reserve;
   }
 
   public DatabaseLimit limitOf(int database) {
@@ -90,9 +95,13 @@ public final class LimitGate {
         : Optional.ofNullable(full.get(target));
   }
 
-  /** Whether a write with this {@code deadline} should wait for eviction. */
-  public boolean isWorthWaiting(Full obstacle, Deadline deadline) {
-    return !obstacle.waited().isDone() && deadline.remainingNanos() > patience.toNanos();
+  /** When a write with this {@code deadline} should try again; empty if it should not wait. */
+  public Optional<CompletableFuture<Void>> waitFor(Full obstacle, Deadline deadline) {
+    long spare = deadline.remainingNanos() - reserve.toNanos();
+    return obstacle.waited().isDone() || spare <= 0
+        ? Optional.empty()
+        : Optional.of(
+            obstacle.waited().copy().completeOnTimeout(null, spare, TimeUnit.NANOSECONDS));
   }
 
   /** Notes the keys that {@code command} may read. A plain write shows in its key's revision. */
@@ -127,15 +136,20 @@ public final class LimitGate {
   }
 
   /** For one thread. */
-  void update(List<DatabaseLimit> next, SlotRule slotRule, IntToLongFunction sizes) {
+  void update(List<DatabaseLimit> next, SlotRule slotRule, UsageBoard board, long nanos) {
     boolean evicts = next.stream().anyMatch(DatabaseLimit::evicts);
     Map<Integer, Full> before = new HashMap<>(full);
     Map<Integer, Full> now = new HashMap<>();
     for (int database = 0; database < next.size(); database++) {
       DatabaseLimit limit = next.get(database);
-      if (limit.isFullAt(sizes.applyAsLong(database))) {
+      if (limit.isFullAt(board.bytes(database))) {
         boolean same = before.containsKey(database) && limit.equals(limitOf(database));
-        now.put(database, same ? before.remove(database) : new Full(database, waitUnder(limit)));
+        Full found =
+            same ? before.remove(database) : new Full(database, nanos, new CompletableFuture<>());
+        now.put(database, found);
+        if (nanos - found.sinceNanos() >= patience(limit, board.isExhausted(database)).toNanos()) {
+          found.waited().complete(null);
+        }
       }
     }
     rule = slotRule;
@@ -147,10 +161,10 @@ public final class LimitGate {
     before.values().forEach(ended -> ended.waited().complete(null));
   }
 
-  private CompletableFuture<Void> waitUnder(DatabaseLimit limit) {
-    return limit.evicts()
-        ? new CompletableFuture<Void>()
-            .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
-        : CompletableFuture.completedFuture(null);
+  private static Duration patience(DatabaseLimit limit, boolean exhausted) {
+    if (!limit.evicts()) {
+      return Duration.ZERO;
+    }
+    return exhausted ? PATIENCE_IF_EXHAUSTED : PATIENCE;
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class UsageBoard {
   /** Outlasts an election. */
-  private static final Duration VALIDITY = Duration.ofSeconds(15);
+  static final Duration VALIDITY = Duration.ofSeconds(15);
 
   private final List<Map<String, Heard>> databases =
       Stream.<Map<String, Heard>>generate(ConcurrentHashMap::new)
@@ -54,6 +54,12 @@ public final class UsageBoard {
 
   long bytes(int database) {
     return databases.get(database).values().stream().mapToLong(heard -> heard.part().bytes()).sum();
+  }
+
+  /** Whether no key of {@code database} can go. */
+  boolean isExhausted(int database) {
+    return !mayEvict(database)
+        || databases.get(database).values().stream().allMatch(heard -> heard.part().exhausted());
   }
 
   /** If only some groups evicted, they would lose all their keys to make room for the others. */

@@ -19,7 +19,8 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
               f.count(Part::slotEpoch, 0, Integer.MAX_VALUE),
               f.count(Part::database, 0, KvLimits.DATABASES - 1),
               f.counter(Part::bytes),
-              f.flag(Part::mayEvict));
+              f.flag(Part::mayEvict),
+              f.flag(Part::exhausted));
   private static final Layout<Long> READ = f -> f.u64(read -> read);
 
   public static final Layout<UsageReport> LAYOUT =
@@ -36,8 +37,10 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
    *
    * @param bytes without the keys that are being evicted
    * @param mayEvict false for a database 0 that may not be flushed
+   * @param exhausted whether it has no key that the policy lets go
    */
-  public record Part(String group, int slotEpoch, int database, long bytes, boolean mayEvict) {}
+  public record Part(
+      String group, int slotEpoch, int database, long bytes, boolean mayEvict, boolean exhausted) {}
 
   boolean isEmpty() {
     return parts.isEmpty() && evicted == 0 && reads.isEmpty();

@@ -34,6 +34,7 @@ final class VictimPool {
   private final KeySampler sampler;
   private final Deque<Candidate> pool = new ArrayDeque<>();
   private int rest;
+  private boolean exhausted;
   private long workLeft;
 
   private record Candidate(KeySampler.Key key, long lastUse) {}
@@ -71,11 +72,17 @@ final class VictimPool {
     return new Batch(List.copyOf(chosen.values()), bytes, objects);
   }
 
+  /** Whether the last search has found no key that may go. */
+  boolean isExhausted() {
+    return exhausted;
+  }
+
   /** Returns whether there is a candidate. */
   private boolean refill(StorageView rows, RecentReads reads, Set<Bytes> chosen) {
     if (pool.isEmpty() && rest == 0) {
       Optional<List<KeySampler.Key>> sample = sampler.next(rows);
       List<KeySampler.Key> keys = sample.orElse(List.of());
+      exhausted = sample.map(List::isEmpty).orElse(exhausted);
       rest = sample.isPresent() && keys.isEmpty() ? REST_ROUNDS : 0;
       keys.stream()
           .filter(key -> !chosen.contains(key.name()))

@@ -251,8 +251,10 @@ public final class ReplicatedRedisStore implements GroupStore {
       // This ends the bundle, whose later writes would overtake this one.
       return CompletableFuture.failedFuture(new SlotsMovedException("the keys' group"));
     }
-    if (limits.isWorthWaiting(full, options.deadline())) {
-      return full.waited()
+    Optional<CompletableFuture<Void>> waited = limits.waitFor(full, options.deadline());
+    if (waited.isPresent()) {
+      return waited
+          .get()
           .thenComposeAsync(ended -> sendOrSpend(command, key, slots, options), options.executor());
     }
     return sendToFullDisks(command, key, slots, options)

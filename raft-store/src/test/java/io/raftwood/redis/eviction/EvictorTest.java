@@ -16,6 +16,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.row.Catalogue;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,9 +130,9 @@ class EvictorTest {
     node.allowFlush = Optional.of(false);
     node.rounds(1);
     node.allowFlush = Optional.empty();
-    hear(new UsageReport.Part("data-1", 1, 0, 0, false));
+    hear(new UsageReport.Part("data-1", 1, 0, 0, false, false));
     assertThat(node.keys(0)).isEqualTo(10);
-    hear(new UsageReport.Part("data-1", 1, 0, 0, true));
+    hear(new UsageReport.Part("data-1", 1, 0, 0, true, false));
     assertThat(node.keys(0)).isEqualTo(5);
   }
 
@@ -139,9 +140,9 @@ class EvictorTest {
   void aGroupEvictsItsShareAndIgnoresASizeFromBeforeASplit() {
     node.repeat(1, 100, "set k# " + VALUE);
     node.limit(1, 20_000, ALLKEYS_LRU);
-    hear(new UsageReport.Part("data-1", 0, 1, 30_000, true));
+    hear(new UsageReport.Part("data-1", 0, 1, 30_000, true, false));
     assertThat(node.keys(1)).isEqualTo(100);
-    hear(new UsageReport.Part("data-1", 1, 1, 30_000, true));
+    hear(new UsageReport.Part("data-1", 1, 1, 30_000, true, false));
     assertThat(node.keys(1)).isEqualTo(50);
   }
 
@@ -150,7 +151,7 @@ class EvictorTest {
     node.repeat(1, 100, "set k# " + VALUE);
     node.limit(1, 20_000, ALLKEYS_LRU);
     for (int bytes = 30_000; bytes >= 18_000; bytes -= 500) {
-      hear(new UsageReport.Part("data-1", 1, 1, bytes, true));
+      hear(new UsageReport.Part("data-1", 1, 1, bytes, true, false));
     }
     assertThat(node.keys(1)).isEqualTo(50);
     node.rounds(100);
@@ -168,6 +169,43 @@ class EvictorTest {
     node.confirmation.complete(null);
     node.rounds(1);
     assertThat(write).isCompletedWithValue(RedisReply.OK);
+  }
+
+  @Test
+  void aWriterWaitsThroughAnElection() {
+    CompletableFuture<RedisReply> write = writeWhileEvictionsFail(Duration.ofDays(1));
+    node.pass(8);
+    assertThat(write).isNotDone();
+    node.confirmation = CompletableFuture.completedFuture(null);
+    node.rounds(2);
+    assertThat(write).isCompletedWithValue(new RedisReply.Number(1));
+  }
+
+  @Test
+  void aWriterWaitsNeitherBeyondItsDeadlineNorForEver() {
+    assertFull(writeWhileEvictionsFail(Duration.ofHours(1).plusMillis(20)).join());
+    node.pass(15);
+    assertFull(node.send(1, "rpush late v", Duration.ofDays(1)).getNow(RedisReply.NIL));
+  }
+
+  private CompletableFuture<RedisReply> writeWhileEvictionsFail(Duration timeout) {
+    node.repeat(1, 10, "set k# " + VALUE);
+    node.confirmation = CompletableFuture.failedFuture(new GroupUnavailableException("no leader"));
+    node.limit(1, 500, ALLKEYS_LRU);
+    node.rounds(2);
+    return node.send(1, "rpush late v", timeout);
+  }
+
+  @Test
+  void aWriterIsRefusedSoonOnlyIfNoGroupHasAKeyToEvict() {
+    node.repeat(1, 10, "set k# " + VALUE);
+    node.limit(1, 500, VOLATILE_LRU);
+    hear(new UsageReport.Part("data-1", 1, 1, 100, true, false));
+    CompletableFuture<RedisReply> write = node.send(1, "rpush late v", Duration.ofDays(1));
+    node.pass(3);
+    assertThat(write).isNotDone();
+    hear(new UsageReport.Part("data-1", 1, 1, 100, true, true));
+    assertFull(write.getNow(RedisReply.NIL));
   }
 
   @Test
@@ -201,9 +239,9 @@ class EvictorTest {
     assertThat(LimitMachine.set(3, new DatabaseLimit(5, VOLATILE_LRU)).payload().toHex())
         .isEqualTo("01030502");
     UsageReport report =
-        new UsageReport(List.of(new UsageReport.Part("g", 2, 3, 4, true)), 5, List.of(6L));
+        new UsageReport(List.of(new UsageReport.Part("g", 2, 3, 4, true, false)), 5, List.of(6L));
     assertThat(UsageReport.LAYOUT.encode(report).toHex())
-        .isEqualTo("010101670203040105010000000000000006");
+        .isEqualTo("01010167020304010005010000000000000006");
   }
 
   private void chooseAll(int database) {

@@ -48,13 +48,23 @@ final class LimitedNode implements EvictionHost {
   private final List<DatabaseLimit> limits =
       new ArrayList<>(Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE));
 
+  private long nanos;
+
+  /** Runs a round in each of so many seconds. */
+  void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      nanos += Duration.ofSeconds(1).toNanos();
+      rounds(1);
+    }
+  }
+
   void limit(int database, long bytes, EvictionPolicy policy) {
     limits.set(database, new DatabaseLimit(bytes, policy));
   }
 
   void rounds(int count) {
     for (int i = 0; i < count; i++) {
-      evictor.round(0, memory);
+      evictor.round(nanos, memory);
     }
   }
 
