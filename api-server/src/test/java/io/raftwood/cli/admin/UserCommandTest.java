@@ -134,6 +134,17 @@ class UserCommandTest {
     assertThat(asAlice("", "list").out()).contains("unused");
     asAlice("a", "passwd bob");
     assertThat(passwordsOfBob()).containsExactly("a");
+
+    asAlice("b", "passwd bob --keep-old");
+    user(
+        "",
+        "import-htpasswd",
+        file("lines", "bob:b"),
+        "--replace",
+        "--user",
+        "alice",
+        file("own", "secret"));
+    assertThat(passwordsOfBob()).containsExactly("b");
   }
 
   private List<String> passwordsOfBob() throws IOException {

@@ -54,13 +54,15 @@ final class UserDecisions {
             revision));
   }
 
-  /** A command that repeats the present hash changes no password. */
+  /** Only a rotation leaves two passwords, and repeating it changes nothing. */
   private static Optional<PasswordHash> oldPassword(
       UserRecord user, ClusterCommand.PutUser command) {
-    if (command.password().equals(user.password())) {
-      return user.oldPassword();
+    if (command.rule() != UserRule.ROTATE) {
+      return Optional.empty();
     }
-    return command.rule() == UserRule.ROTATE ? Optional.of(user.password()) : Optional.empty();
+    return command.password().equals(user.password())
+        ? user.oldPassword()
+        : Optional.of(user.password());
   }
 
   private ClusterResult write(UserRecord written) {
