@@ -130,9 +130,15 @@ record AdminAssembly(
         membership.changes(),
         growth,
         new LimitRequests(eviction, growth::census, router, node.longQueries),
-        new SnapshotRequests(node.cluster, node.runtime.transport()),
+        new SnapshotRequests(node.cluster, node.cache::isTurnedOff, node.runtime.transport()),
         controls,
-        new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),
+        new NodeTime(
+            node.runtime,
+            node.cluster,
+            node.cache::isTurnedOff,
+            node.replicas,
+            node.longQueries,
+            node.registry),
         node.cache,
         history,
         top);

@@ -301,7 +301,7 @@ public final class NodeMembership implements AutoCloseable {
     tasks.every(
         TICK_MILLIS,
         new NodeDepartures(replicas::leadsMeta, cluster, groups, replicas::tellMeta)::tick);
-    SnapshotRequests snapshots = new SnapshotRequests(cluster, runtime.transport());
+    SnapshotRequests snapshots = new SnapshotRequests(cluster, group -> false, runtime.transport());
     tasks.every(
         SPLIT_TICK_MILLIS,
         new SplitDriver(cluster, replicas, groups, meta, snapshots, this::sendReport)::tick);

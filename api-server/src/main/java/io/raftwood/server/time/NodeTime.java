@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ public final class NodeTime implements TimeAdmin {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterDirectory cluster;
+  private final Predicate<String> turnedOff;
   private final ReplicaHost replicas;
   private final PeerTransport transport;
   private final TimeLeads leads = new TimeLeads(System::nanoTime, System::currentTimeMillis);
@@ -49,15 +51,18 @@ public final class NodeTime implements TimeAdmin {
   /**
    * Serves other nodes from now on, and registers the metrics.
    *
+   * @param turnedOff whether a group of the map is not meant to run, and so is left out
    * @param longQueries where records are counted
    */
   public NodeTime(
       JRaftRuntime runtime,
       ClusterDirectory cluster,
+      Predicate<String> turnedOff,
       ReplicaHost replicas,
       Executor longQueries,
       PrometheusRegistry registry) {
     this.cluster = cluster;
+    this.turnedOff = turnedOff;
     this.replicas = replicas;
     this.transport = runtime.transport();
     runtime.serve(PeerMessageKind.GROUP_TIME, new GroupTimeService(cluster, replicas, longQueries));
@@ -142,7 +147,10 @@ public final class NodeTime implements TimeAdmin {
                   .formatted(Feature.TIME_STEPS.level())));
     }
     List<CompletableFuture<GroupTime>> replies =
-        map.get().begunGroups().stream().map(group -> ask(map.get(), group, step)).toList();
+        map.get().begunGroups().stream()
+            .filter(group -> !turnedOff.test(group.name()))
+            .map(group -> ask(map.get(), group, step))
+            .toList();
     return CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0]))
         .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
   }

@@ -20,16 +20,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Has replicas on any node take snapshots. Thread-safe; nothing blocks. */
 public final class SnapshotRequests {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final ClusterDirectory directory;
+  private final Predicate<String> turnedOff;
   private final PeerTransport transport;
 
-  public SnapshotRequests(ClusterDirectory directory, PeerTransport transport) {
+  /** A group that is {@code turnedOff} is left out unless it is named. */
+  public SnapshotRequests(
+      ClusterDirectory directory, Predicate<String> turnedOff, PeerTransport transport) {
     this.directory = directory;
+    this.turnedOff = turnedOff;
     this.transport = transport;
   }
 
@@ -38,7 +43,7 @@ public final class SnapshotRequests {
       Optional<String> group, JobProgress progress) {
     List<CompletableFuture<SnapshotReport>> replies = new ArrayList<>();
     for (GroupRecord record : directory.map().map(ClusterMap::begunGroups).orElse(List.of())) {
-      if (group.isEmpty() || group.get().equals(record.name())) {
+      if (group.map(record.name()::equals).orElseGet(() -> !turnedOff.test(record.name()))) {
         for (NodeRecord node : directory.map().orElseThrow().nodes()) {
           if (node.registered() && record.hostedBy(node.name())) {
             replies.add(take(record.name(), node, progress));

@@ -71,10 +71,25 @@ class SnapshotRequestsTest {
     assertThat(take(node, job).done()).isTrue();
   }
 
+  @Test
+  void aGroupThatIsTurnedOffIsAskedOnlyByName() {
+    ClusterDirectory directory = new ClusterDirectory();
+    directory.offer(InitialPlacement.of(Formations.of(1, 1)));
+    SnapshotRequests requests =
+        new SnapshotRequests(
+            directory,
+            "data-0"::equals,
+            (address, kind, request, timeout) -> CompletableFuture.completedFuture(TAKEN));
+    assertThat(requests.take(Optional.empty(), job).join())
+        .extracting(SnapshotReport::group)
+        .containsExactly("meta");
+    assertThat(requests.take(Optional.of("data-0"), job).join()).hasSize(1);
+  }
+
   private static SnapshotReport take(PeerTransport transport, JobProgress progress) {
     ClusterDirectory directory = new ClusterDirectory();
     directory.offer(InitialPlacement.of(Formations.of(1, 1)));
-    return new SnapshotRequests(directory, transport)
+    return new SnapshotRequests(directory, group -> false, transport)
         .take(Optional.of("data-0"), progress)
         .join()
         .get(0);
