@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,15 @@ class TableEndpointsTest {
     assertOk(get("/hdel?tb=h:1&key=a%20b&ver=2"), "2", "");
     assert404(get("/hdel?tb=h:1&key=a%20b"), "0", "not-found");
     assertOk(get("/hset?tb=h:1&key=a%20b&val=x"), "1", "");
+  }
+
+  @Test
+  void aTableNameMayBePercentEncodedUnlessStrict() throws IOException {
+    assertOk(post("/hset?tb=%7Bh%7d%3A1%3a2&key=a", "v"), "1", "");
+    assertOk(get("/hget?tb={h}:1:2&key=a"), "1", "v");
+    try (TestServer strict = new TestServer(TestServer.settings().with(HustdbDialect.STRICT))) {
+      assert404(strict.ask("GET", "/hset?tb=h%3A1&key=a&val=v"), "0", "malformed-parameter:tb");
+    }
   }
 
   @Test

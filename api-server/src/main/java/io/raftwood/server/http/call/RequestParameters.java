@@ -113,14 +113,15 @@ public final class RequestParameters {
 
   /**
    * {@code tb}: 1..{@link KvLimits#TABLE_BYTES_MAX} letters, digits and {@code _:.}, undecoded.
-   * Unless strict, also the braces of a hash tag, which most clients percent-encode.
+   * Unless strict, also the braces of a hash tag; these and the colon may then be percent-encoded,
+   * as most clients do.
    */
   public Bytes table(RawQuery query) {
     String text =
         raw(query, "tb")
             .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, "tb"));
-    if (text.contains("%")) {
-      text = text.replaceAll("%7[Bb]", "{").replaceAll("%7[Dd]", "}");
+    if (text.contains("%") && !dialect.strict()) {
+      text = text.replaceAll("%7[Bb]", "{").replaceAll("%7[Dd]", "}").replaceAll("%3[Aa]", ":");
     }
     if (!KvLimits.isTable(text) || dialect.strict() && (text.contains("{") || text.contains("}"))) {
       throw malformed("tb");
