@@ -15,21 +15,6 @@ import java.util.Set;
  * A request to change something as an admin, for the {@link AuditLog}. Confined to its I/O thread.
  */
 final class AuditedRequest {
-  /** They change nothing, although their method is not {@code GET}. A backup's begin is logged. */
-  private static final Set<String> READS =
-      Set.of(
-          "admin/check",
-          "admin/sizes",
-          "admin/import/present",
-          "admin/import/sizes",
-          "admin/backup/renew",
-          "admin/backup/hold",
-          "admin/backup/open",
-          "admin/backup/release",
-          "admin/backup/replay",
-          "admin/backup/page",
-          "admin/backup/end");
-
   /** Any other parameter may be a secret, if only by a client's mistake. */
   static final List<String> PARAMETERS =
       List.of(
@@ -63,13 +48,9 @@ final class AuditedRequest {
     this.client = client;
   }
 
-  static boolean needsAdmin(Route route) {
-    return route.access() == Access.ADMIN || route.access() == Access.FIRST_USER;
-  }
-
-  /** A route is logged unless it is known to change nothing, so a new one cannot be forgotten. */
   static boolean covers(Route route) {
-    return needsAdmin(route) && !route.method().equals("GET") && !READS.contains(route.operation());
+    return route.changes()
+        && (route.access() == Access.ADMIN || route.access() == Access.FIRST_USER);
   }
 
   void judged(String provedUser, Outcome verdict) {

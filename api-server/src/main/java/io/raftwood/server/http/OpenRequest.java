@@ -409,8 +409,7 @@ final class OpenRequest
   private void checkAsking(long now) {
     if (!memory.isMissing()) {
       if (clock.isStoreOverdue(now)) {
-        boolean changes = route.family().writes() || AuditedRequest.covers(route);
-        respond(Reply.of(changes ? Outcome.OUTCOME_UNKNOWN : Outcome.NO_QUORUM));
+        respond(Reply.of(route.changes() ? Outcome.OUTCOME_UNKNOWN : Outcome.NO_QUORUM));
       }
     } else if (clock.isOverdue(now)) {
       respond(Reply.of(Outcome.OVERLOADED));

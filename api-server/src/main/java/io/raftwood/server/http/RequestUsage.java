@@ -32,9 +32,7 @@ final class RequestUsage {
   }
 
   void routed(Route route, RawQuery query) {
-    // A copy that refuses the request's method has lost its own.
-    if (AuditedRequest.needsAdmin(route)
-        && AuditedRequest.covers(context.routes().find(route.path()))) {
+    if (AuditedRequest.covers(route)) {
       audited =
           Optional.of(
               new AuditedRequest(context.audit(), route, query, exchange.getSourceAddress()));

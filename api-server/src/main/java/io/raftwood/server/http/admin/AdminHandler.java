@@ -49,7 +49,7 @@ public final class AdminHandler {
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.respond(json(status()))),
-        Route.only("POST", "admin/check", OutcomeGroup.ADMIN, this::check));
+        Route.only("POST", "admin/check", OutcomeGroup.ADMIN, this::check).readOnly());
   }
 
   private void check(ApiExchange call) {

@@ -56,15 +56,16 @@ public final class BackupHandler {
 
   public List<Route> routes() {
     return List.of(
+        // Counts as a change, so that the audit log shows each backup.
         Route.only("POST", "admin/backup/begin", OutcomeGroup.ADMIN, this::begin),
-        Route.only("POST", "admin/backup/renew", OutcomeGroup.ADMIN, this::renew),
-        Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold),
-        Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open),
-        Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release),
+        Route.only("POST", "admin/backup/renew", OutcomeGroup.ADMIN, this::renew).readOnly(),
+        Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold).readOnly(),
+        Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open).readOnly(),
+        Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release).readOnly(),
         Route.only("GET", "admin/backup/history", OutcomeGroup.ADMIN, this::history),
-        Route.only("POST", "admin/backup/replay", OutcomeGroup.ADMIN, this::replay),
-        Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page),
-        Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end));
+        Route.only("POST", "admin/backup/replay", OutcomeGroup.ADMIN, this::replay).readOnly(),
+        Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page).readOnly(),
+        Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end).readOnly());
   }
 
   private void begin(ApiExchange call) {

@@ -54,8 +54,8 @@ public final class ImportKeysHandler {
 
   public List<Route> routes() {
     return List.of(
-        RestoreHandler.withItems("admin/import/present", this::present),
-        RestoreHandler.withItems("admin/import/sizes", this::sizes),
+        RestoreHandler.withItems("admin/import/present", this::present).readOnly(),
+        RestoreHandler.withItems("admin/import/sizes", this::sizes).readOnly(),
         RestoreHandler.withItems("admin/import/remove", this::remove));
   }
 

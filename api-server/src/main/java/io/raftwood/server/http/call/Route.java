@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param method the only method allowed besides {@code HEAD} for {@code GET}; empty = any
  * @param handler responds; must not block
  * @param access the access level that it requires
+ * @param changes whether a request may change something
  */
 public record Route(
     String path,
@@ -22,14 +23,18 @@ public record Route(
     boolean takesBody,
     String method,
     Consumer<ApiExchange> handler,
-    Access access) {
+    Access access,
+    boolean changes) {
   /**
    * The size of a backup page beyond its largest value: the largest field, the name of its hash,
    * and the items before it.
    */
   private static final int PAGE_BYTES = 3 << 20;
 
-  /** An endpoint with its family's default access level. */
+  /**
+   * An endpoint with its family's default access level. An admin's counts as a change unless its
+   * method is {@code GET}, so that a new one cannot escape the audit log.
+   */
   public Route(
       String path,
       String operation,
@@ -37,12 +42,25 @@ public record Route(
       boolean takesBody,
       String method,
       Consumer<ApiExchange> handler) {
-    this(path, operation, family, takesBody, method, handler, family.access());
+    this(
+        path,
+        operation,
+        family,
+        takesBody,
+        method,
+        handler,
+        family.access(),
+        family.writes() || family == OutcomeGroup.ADMIN && !method.equals("GET"));
   }
 
   /** A copy with another access level. */
   public Route with(Access other) {
-    return new Route(path, operation, family, takesBody, method, handler, other);
+    return new Route(path, operation, family, takesBody, method, handler, other, changes);
+  }
+
+  /** A copy that changes nothing, whatever its method. */
+  public Route readOnly() {
+    return new Route(path, operation, family, takesBody, method, handler, access, false);
   }
 
   /** An endpoint that any method reaches and that reads no body. */
@@ -69,7 +87,8 @@ public record Route(
 
   /** A copy that responds with {@code reply} and drops the body. */
   public Route refusing(Reply reply) {
-    return new Route(path, operation, family, false, "", call -> call.respond(reply), access);
+    return new Route(
+        path, operation, family, false, "", call -> call.respond(reply), access, changes);
   }
 
   /** The size limit of the body. */

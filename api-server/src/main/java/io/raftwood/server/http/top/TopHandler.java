@@ -50,7 +50,7 @@ public final class TopHandler {
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/top", OutcomeGroup.ADMIN, this::requests),
-        Route.only("POST", "admin/sizes", OutcomeGroup.ADMIN, this::sizes));
+        Route.only("POST", "admin/sizes", OutcomeGroup.ADMIN, this::sizes).readOnly());
   }
 
   private void requests(ApiExchange call) {
