@@ -67,6 +67,18 @@ class AuditedRequestTest {
   }
 
   @Test
+  void onlyKnownReadsAreExemptDespiteTheirMethod() {
+    assertThat(server.routes())
+        .filteredOn(route -> route.path().startsWith("/admin/") && !route.method().equals("GET"))
+        .filteredOn(route -> !AuditedRequest.covers(route))
+        .map(route -> route.path().substring("/admin/".length()))
+        .containsOnly(
+            ("check sizes import/present import/sizes backup/renew backup/hold backup/open"
+                    + " backup/release backup/replay backup/page backup/end")
+                .split(" ", 0));
+  }
+
+  @Test
   void readsHaveNoLine() throws IOException {
     server.ask("GET", "/admin/users", as("root"));
     server.ask("POST", "/admin/users", as("root"));
@@ -111,6 +123,7 @@ class AuditedRequestTest {
       }
     }
     AuditedRequest.PARAMETERS.forEach(names::remove);
-    assertThat(names).containsOnly("id", "job", "timeout", "clock", "redis-alone");
+    assertThat(names)
+        .containsOnly("id", "job", "timeout", "clock", "redis-alone", "Idempotency-Key");
   }
 }
