@@ -34,7 +34,7 @@ class DocumentedScreensTest {
               "standing",
               "active",
               "version",
-              "1.1.0",
+              "1.2.0",
               "diskFreeBytes",
               741 * GIB / 10,
               "diskTotalBytes",
