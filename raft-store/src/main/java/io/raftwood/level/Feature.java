@@ -146,10 +146,8 @@ public enum Feature {
   PURGE_LAGS(8),
   /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
   MERGED_WRITES(8),
-  /** Groups pick the key of {@code RANDOMKEY}, evenly; so do scripts and transactions. */
+  /** Groups pick the key of {@code RANDOMKEY}, evenly. */
   EVEN_RANDOM_KEYS(8),
-  /** In scripts and transactions, {@code SCAN} with a type counts objects of other types too. */
-  SHORT_TYPED_SCANS(8),
   /** In scripts and transactions, listings and flushes skip the slots of an empty database. */
   EMPTY_LISTINGS(8),
 

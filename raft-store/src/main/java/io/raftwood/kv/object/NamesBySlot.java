@@ -25,7 +25,6 @@ public final class NamesBySlot implements AutoCloseable {
   private final Runnable seeks;
   private final Rows keys = new Rows(RowKeys.keys(SlotRange.ALL));
   private final Rows heads = new Rows(ObjectKeys.heads(SlotRange.ALL));
-  private long ofOtherTypes;
 
   /** Runs {@code seeks} before it opens a cursor, which costs more than a row. */
   public NamesBySlot(QueryContext context, Bytes prefix, Runnable seeks) {
@@ -57,17 +56,10 @@ public final class NamesBySlot implements AutoCloseable {
         ObjectKeys.heads(slot, prefix),
         (key, value) -> {
           ObjectRow row = ObjectRow.decode(value);
-          if (type.orElse(row.type()) != row.type()) {
-            ofOtherTypes++;
-            return true;
-          }
-          return !context.clock().isLive(row.endMillis()) || taker.test(ObjectKeys.name(key));
+          return type.orElse(row.type()) != row.type()
+              || !context.clock().isLive(row.endMillis())
+              || taker.test(ObjectKeys.name(key));
         });
-  }
-
-  /** How many objects were skipped for their type. */
-  public long ofOtherTypes() {
-    return ofOtherTypes;
   }
 
   @Override

@@ -14,13 +14,12 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * Picks one of a group's keys and objects, each about equally often. The sample consists of whole
  * slots, since the first names of a slot are alike, and of scattered ones, since similar names
- * crowd in neighbouring slots. Scripts pick by this too, so a change needs a feature level.
+ * crowd in neighbouring slots.
  */
 public final class RandomName {
   private static final int SAMPLE_MIN = 128;
@@ -44,16 +43,12 @@ public final class RandomName {
     this.random = random;
   }
 
-  /**
-   * A live name in the database of {@code context}; empty if there is none. Tells {@code charge}
-   * how many slots it is about to read, with two cursors.
-   */
-  public static Optional<Bytes> pick(
-      QueryContext context, LongSupplier random, IntConsumer charge) {
-    return new RandomName(context, random).pick(charge);
+  /** A live name in the database of {@code context}; empty if there is none. */
+  public static Optional<Bytes> pick(QueryContext context, LongSupplier random) {
+    return new RandomName(context, random).pick();
   }
 
-  private Optional<Bytes> pick(IntConsumer charge) {
+  private Optional<Bytes> pick() {
     long size = Databases.size(0, context.view());
     if (size == 0) {
       return Optional.empty();
@@ -66,7 +61,6 @@ public final class RandomName {
     for (int i = 0; i < runs && (sampled < SAMPLE_MIN || picked.isEmpty()); i++) {
       int from = Math.floorMod(first + i * stride, runs) * width;
       SlotRange slots = new SlotRange(from, from + width);
-      charge.accept(width);
       sample(RowKeys.keys(slots), this::liveKey);
       sample(ObjectKeys.heads(slots), this::liveObject);
     }

@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
-import io.raftwood.kv.object.RandomName;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
@@ -43,7 +42,7 @@ final class ListingCommands {
 
   private static final int DELETED_OVERHEAD = 200;
 
-  /** The sample size from which {@code RANDOMKEY} chooses at level 7. */
+  /** The sample size from which {@code RANDOMKEY} chooses. */
   private static final int CHOICE = 100;
 
   private final CommandContext context;
@@ -190,8 +189,7 @@ final class ListingCommands {
         if (objects) {
           names.objects(slot, type, taker);
         }
-        long skipped = has(Feature.SHORT_TYPED_SCANS) ? names.ofOtherTypes() : 0;
-        if (looked.get() + skipped >= scan.wanted()) {
+        if (looked.get() >= scan.wanted()) {
           matching.endAt(ScanPosition.at(slot + 1));
         }
       }
@@ -199,15 +197,8 @@ final class ListingCommands {
     return matching.reply();
   }
 
+  /** Less even than the plain command, whose whole slots would cost more than at level 7. */
   private RedisReply randomKey() {
-    if (has(Feature.EVEN_RANDOM_KEYS)) {
-      return RandomName.pick(
-              context.found().context(),
-              context::seed,
-              slots -> context.account().steps(2L * SEEK_STEPS + (long) slots * SLOT_STEPS))
-          .<RedisReply>map(RedisReply.Bulk::new)
-          .orElse(RedisReply.NIL);
-    }
     List<Bytes> sample = new ArrayList<>();
     Predicate<Bytes> taker = name -> sample.add(name) && sample.size() < CHOICE;
     forEach(context.database(), Bytes.EMPTY, Math.floorMod(context.seed(), Slot.COUNT), taker);

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -281,6 +282,33 @@ class ListingsTest {
     redis.call("sadd", "s", "m");
     assertThat(price(7, call)).isEqualTo(atLevelSeven);
     assertThat(price(8, call)).isLessThanOrEqualTo(atLevelSeven);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1024", "120, 1024", "2000, 1024", "500, 2"})
+  void noListingCostsMoreThanAtLevelSeven(int keys, int slots) {
+    IntStream.iterate(0, i -> i + 1)
+        .filter(i -> Slot.of(Bytes.utf8("n" + i)) < slots)
+        .limit(keys)
+        .forEach(i -> redis.call(i % 3 == 0 ? "sadd" : "set", "n" + i, "v"));
+    for (String call :
+        List.of("keys n1*", "scan 0", "scan 0 type hash", "scan 0 match x*", "randomkey")) {
+      assertThat(price(8, call)).as(call).isLessThanOrEqualTo(price(7, call));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8})
+  void aWalkByTypeThatFitsTheLimitAtLevelSevenKeepsFitting(int level) {
+    redis = new InMemoryRedis(level);
+    IntStream.range(0, 2500).forEach(i -> redis.call("sadd", "n" + i, "m"));
+    store =
+        new ReplicatedRedisStore(
+            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> level));
+    String walk =
+        "local at = '0' repeat at = redis.call('scan', at, 'count', 1, 'type', 'list')[1]"
+            + " until at == '0' return 1";
+    assertThat(eval(0, walk, "")).isEqualTo(ONE);
   }
 
   private long price(int level, String call) {

@@ -105,11 +105,11 @@ class KeyWalksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"7, true", "8, false"})
-  void aScriptsStepEndsAmongOtherTypes(int level, boolean passesAll) {
+  @ValueSource(ints = {7, 8})
+  void aScriptsStepPassesOtherTypes(int level) {
     open(level);
     fill(0, 200);
-    assertThat(text(step(SCRIPT + "scan 0 type list").get(0)).equals("0")).isEqualTo(passesAll);
+    assertThat(text(step(SCRIPT + "scan 0 type list").get(0))).isEqualTo("0");
   }
 
   @Test
@@ -134,16 +134,15 @@ class KeyWalksTest {
     assertThat(cartsOfThousand(() -> call(draw))).isBetween(10L, 170L);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", SCRIPT})
-  void allNamesOfALargeSlotAreDrawn(String way) {
+  @Test
+  void allNamesOfALargeSlotAreDrawn() {
     redis = new InMemoryRedis();
     IntStream.iterate(0, i -> i + 1)
         .mapToObj(i -> "n" + i)
         .filter(name -> Slot.of(Bytes.utf8(name)) == 7)
         .limit(300)
         .forEach(name -> call("set " + name + " v"));
-    assertThat(Stream.generate(() -> call(way + "randomkey")).limit(600).distinct().count())
+    assertThat(Stream.generate(() -> call("randomkey")).limit(600).distinct().count())
         .isGreaterThan(200);
   }
 

@@ -245,7 +245,7 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
 
   @Override
   public RedisReply pickName(ObjectRead.PickName query) {
-    return RandomName.pick(names.context(), new SeededNumbers(query.seed())::next, slots -> {})
+    return RandomName.pick(names.context(), new SeededNumbers(query.seed())::next)
         .<RedisReply>map(RedisReply.Bulk::new)
         .orElse(RedisReply.NIL);
   }
