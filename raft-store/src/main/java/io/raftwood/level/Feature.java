@@ -151,9 +151,6 @@ public enum Feature {
   /** In scripts and transactions, listings and flushes skip the slots of an empty database. */
   EMPTY_LISTINGS(8),
 
-  /** The cursor of a listing by folder may point into a folder that was not listed yet. */
-  CURSORS_IN_FOLDERS(8),
-
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8);
 

@@ -118,9 +118,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new CompareHandler(stores.compare(), requests).routes(),
         new PeerHandler(stores.groups(), shared.longReads(), settings.dialect()).routes(),
         new ScanHandler(stores.groups(), shared.longReads(), settings).routes(),
-        new RangeHandler(
-                stores.groups(), () -> admin.levels().level(), shared.longReads(), settings)
-            .routes());
+        new RangeHandler(stores.groups(), shared.longReads(), settings).routes());
   }
 
   private List<Route> trees() {

@@ -229,7 +229,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
     work.run();
   }
 
-  synchronized KvResult apply(KvCommand command) {
+  private KvResult apply(KvCommand command) {
     pending.clear();
     KvResult result = applyUnseen(command);
     ring.add(pending, index);

@@ -20,7 +20,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -190,22 +189,6 @@ class RangeEndpointTest {
     server.store.recover();
     server.admin.joined(false);
     refused("/range", 503, "no-quorum");
-  }
-
-  @Test
-  void aWalkGoesOnAmongExpiredKeysAlsoWithinAFolder() throws IOException {
-    for (int at = 0; at < 31_000; at++) {
-      server.store.apply(new KvCommand.Put(RecordId.key(Bytes.utf8("f:" + at)), Bytes.of(1), 1, 0));
-    }
-    server.store.passTime(5000);
-    Stream.of("a", "f:live", "z")
-        .forEach(key -> server.store.record(Bytes.utf8(key), Bytes.of(1), 1));
-    server.hasLevel(8);
-    assertThat(ask("/range?from=b&separator=:").text()).startsWith("{\"records\":[],\"cursor\":\"");
-    assertThat(walk("/range?separator=:")).containsExactly("a", "f:", "z");
-    assertThat(walk("/range?reverse=true")).containsExactly("z", "f:live", "a");
-    server.hasLevel(7);
-    assertThat(ask("/range?from=b&separator=:").text()).contains("folder").endsWith("null}");
   }
 
   private List<String> walk(String target) throws IOException {

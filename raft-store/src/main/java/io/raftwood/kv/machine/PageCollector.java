@@ -20,9 +20,11 @@ import java.util.Optional;
 
 /** The builder of one page of a listing. For one thread, within one query. */
 final class PageCollector {
+  /** A page with a cursor ends after this many expired records. */
+  private static final int EXPIRED_MAX = 10_000;
+
   private final QueryClock clock;
   private final ForeignRows foreign;
-  private final ExpiredRows expired;
   private final long offset;
   private final int size;
   private final boolean withValues;
@@ -37,7 +39,6 @@ final class PageCollector {
   PageCollector(QueryContext context, long offset, int size, boolean withValues) {
     this.clock = context.clock();
     this.foreign = new ForeignRows(context.ownership());
-    this.expired = new ExpiredRows(clock);
     this.offset = offset;
     this.size = size;
     this.withValues = withValues;
@@ -85,7 +86,7 @@ final class PageCollector {
   }
 
   private boolean hasPassedEnough() {
-    return mayBeShort && expired.isExhausted();
+    return mayBeShort && passed - records.size() >= EXPIRED_MAX && !clock.isOfEntry();
   }
 
   private boolean takeOne(StorageView view, StorageCursor rows) {
@@ -115,8 +116,6 @@ final class PageCollector {
         return false;
       }
       records.add(listed);
-    } else {
-      expired.pass(rowKey.length() + (withValues ? row.valueLength() : 0));
     }
     passed++;
     last = rowKey;

@@ -8,7 +8,6 @@ import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.row.ForeignRows;
 import io.raftwood.kv.row.RecordRow;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageCursor;
@@ -21,8 +20,6 @@ final class RangePage {
   private final KvQuery.Range query;
   private final QueryClock clock;
   private final ForeignRows foreign;
-  private final ExpiredRows expired;
-  private final boolean mayBeShort;
   private final boolean valued;
   private final List<Ranged> records = new ArrayList<>();
   private long bytes;
@@ -34,9 +31,6 @@ final class RangePage {
     this.query = query;
     clock = context.clock();
     foreign = new ForeignRows(context.ownership());
-    expired = new ExpiredRows(clock);
-    // Nodes from before splits expect a page to end with its last record.
-    mayBeShort = Feature.SPLITS.isEnabledAt(context.level());
     valued = query.withValues() && query.kind() != RecordKind.SET_MEMBER;
   }
 
@@ -44,26 +38,15 @@ final class RangePage {
   boolean skips(StorageCursor rows, Bytes name) {
     boolean skips = foreign.skips(rows);
     if (skips && foreign.isExhausted()) {
-      endAt(name);
+      full = true;
+      skippedTo = Optional.of(name);
     }
     return skips;
   }
 
-  private void endAt(Bytes skipped) {
-    full = true;
-    skippedTo = Optional.of(skipped);
-  }
-
   /** Takes the next record, unless it has expired or the page is full. */
   void take(Bytes name, RecordRow row) {
-    if (full) {
-      return;
-    }
-    if (!row.liveAt(clock)) {
-      expired.pass(name.length() + row.valueLength());
-      if (mayBeShort && expired.isExhausted()) {
-        endAt(name);
-      }
+    if (full || !row.liveAt(clock)) {
       return;
     }
     full = records.size() == query.limit();
@@ -78,7 +61,7 @@ final class RangePage {
     }
   }
 
-  /** Whether the page is complete: a record did not fit, or too many rows were skipped. */
+  /** Whether the page is complete: a record did not fit, or too many rows were foreign. */
   boolean isFull() {
     return full;
   }

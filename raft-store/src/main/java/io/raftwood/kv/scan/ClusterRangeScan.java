@@ -28,9 +28,6 @@ public final class ClusterRangeScan {
   /** Records requested beyond a group's share, so that a second query is rare. */
   private static final int SPARE = 8;
 
-  /** After so many rounds without a record, the page is returned empty. */
-  private static final int EMPTY_ROUNDS_MAX = 3;
-
   private final KvGroups groups;
   private final Request request;
   private final RequestOptions options;
@@ -38,7 +35,6 @@ public final class ClusterRangeScan {
   private final List<Named> records = new ArrayList<>();
   private long bytes;
   private int share;
-  private int rounds;
 
   private ClusterRangeScan(KvGroups groups, Request request, RequestOptions options) {
     this.groups = groups;
@@ -80,13 +76,10 @@ public final class ClusterRangeScan {
       return reverse ? name.compareTo(other) > 0 : name.compareTo(other) < 0;
     }
 
-    /** The request for the remainder after {@code last}; see {@link Page}. */
-    public Request behind(Bytes last, boolean skipped) {
+    /** The request for the remainder after the record or folder {@code last}. */
+    public Request behind(Bytes last) {
       NameRange rest =
-          folders
-              .filter(cut -> !skipped)
-              .map(cut -> cut.behind(names, last))
-              .orElseGet(() -> names.behind(last, reverse));
+          folders.map(cut -> cut.behind(names, last)).orElseGet(() -> names.behind(last, reverse));
       return new Request(table, rest.intersect(names), reverse, limit, withValues, folders);
     }
   }
@@ -100,12 +93,7 @@ public final class ClusterRangeScan {
    * @param records may be fewer than asked for, even none, before the end
    * @param last the name to go on behind ({@link Request#behind}); empty = nothing follows
    */
-  public record Page(List<Named> records, Optional<Bytes> last) {
-    /** Whether {@code last} is an expired or foreign row, and so does not stand for its folder. */
-    public boolean endsAtSkipped() {
-      return records.isEmpty() && last.isPresent();
-    }
-  }
+  public record Page(List<Named> records, Optional<Bytes> last) {}
 
   /** Reads one page; fails as {@link KvGroups#query}. */
   public static CompletableFuture<Replicated<Page>> page(
@@ -128,7 +116,6 @@ public final class ClusterRangeScan {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("the deadline passed before the range scan was complete"));
     }
-    rounds++;
     int limit = share;
     share = request.limit();
     return CompletableFuture.allOf(
@@ -148,7 +135,7 @@ public final class ClusterRangeScan {
       Optional<Bytes> first = firstName();
       for (RangePart part : parts) {
         if (part.isDry() && (first.isEmpty() || !part.hasPassed(first.get()))) {
-          return records.isEmpty() ? rounds < EMPTY_ROUNDS_MAX : !part.isCutShort();
+          return true;
         }
       }
       if (first.isEmpty()) {
@@ -190,22 +177,13 @@ public final class ClusterRangeScan {
     return records.get(records.size() - 1).record().name();
   }
 
-  private Bytes passedByAll() {
-    return parts.stream()
-        .filter(RangePart::isDry)
-        .map(RangePart::last)
-        .reduce((one, other) -> request.isBefore(one, other) ? one : other)
-        .orElseThrow();
-  }
-
   private boolean isFull() {
     return records.size() >= request.limit() || bytes >= KvLimits.RANGE_BYTES_MAX;
   }
 
   private Replicated<Page> reply() {
     boolean more = parts.stream().anyMatch(part -> part.hasNext() || part.isDry());
-    Optional<Bytes> last =
-        more ? Optional.of(records.isEmpty() ? passedByAll() : lastName()) : Optional.empty();
+    Optional<Bytes> last = more ? Optional.of(lastName()) : Optional.empty();
     return new Replicated<>(
         new Page(records, last),
         parts.size() == 1 ? parts.get(0).appliedIndex() : -1,

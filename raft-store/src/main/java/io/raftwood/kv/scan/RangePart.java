@@ -25,7 +25,6 @@ final class RangePart {
   private int at;
   private Bytes last = Bytes.EMPTY;
   private boolean followed = true;
-  private boolean cutShort;
   private long appliedIndex;
   private boolean stale;
 
@@ -67,8 +66,9 @@ final class RangePart {
     followed = page.last().isPresent();
     if (followed) {
       last = page.last().get();
-      cutShort = !hasNext() || !records.get(records.size() - 1).name().equals(last);
-      rest = request.behind(last, cutShort).names();
+      // A page can end at a row that a split has left behind, which stands for no folder.
+      boolean listed = hasNext() && records.get(records.size() - 1).name().equals(last);
+      rest = listed ? request.behind(last).names() : rest.behind(last, request.reverse());
     }
     appliedIndex = reply.appliedIndex();
     stale |= reply.stale();
@@ -77,16 +77,6 @@ final class RangePart {
   /** Whether the buffer is empty and the group may have more. */
   boolean isDry() {
     return !hasNext() && followed;
-  }
-
-  /** Whether the group's last page ended among expired or foreign rows. */
-  boolean isCutShort() {
-    return followed && cutShort;
-  }
-
-  /** The name at which the group's last page ended. */
-  Bytes last() {
-    return last;
   }
 
   boolean hasNext() {

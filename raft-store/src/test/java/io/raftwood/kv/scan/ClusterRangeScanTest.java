@@ -7,11 +7,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.Folders;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -201,28 +199,6 @@ class ClusterRangeScanTest {
     assertThat(walk(groups, request, () -> {})).isEqualTo(expected(model, request));
   }
 
-  @Test
-  void aPageAmongExpiredRecordsEndsWhereAllGroupsHavePassed() {
-    InMemoryKvGroups groups = new InMemoryKvGroups(2, NODES, FeatureLevel.NEWEST);
-    List<RecordId> live = new ArrayList<>();
-    for (int at = 100_000; at < 170_000; at++) {
-      RecordId id = RecordId.key(Bytes.utf8("n" + at));
-      boolean lives = at > 165_000 && at % 100 == 0;
-      groups.apply(id.slot(), new KvCommand.Put(id, Bytes.of(1), lives ? 0 : 1, 0));
-      if (lives) {
-        live.add(id);
-      }
-    }
-    groups.pass(5000);
-    ClusterRangeScan.Request request =
-        new ClusterRangeScan.Request(Bytes.EMPTY, NameRange.ALL, false, 1000, false);
-    assertThat(
-            ClusterRangeScan.page(groups, request, TestOptions.pooled()).join().value().records())
-        .isEmpty();
-    assertThat(groups.asked).hasSizeLessThanOrEqualTo(6);
-    assertThat(walk(groups, request, () -> {})).extracting(Listed::id).isEqualTo(live);
-  }
-
   /** Walks to the end; runs {@code afterPage} behind each page. */
   private static List<Listed> walk(
       InMemoryKvGroups groups, ClusterRangeScan.Request all, Runnable afterPage) {
@@ -243,7 +219,7 @@ class ClusterRangeScanTest {
                           new RecordId(named.kind(), all.table(), named.record().name()),
                           named.record().version(),
                           named.record().value())));
-      rest = page.last().map(last -> all.behind(last, page.endsAtSkipped()).names());
+      rest = page.last().map(last -> all.behind(last).names());
       afterPage.run();
     }
     return walked;

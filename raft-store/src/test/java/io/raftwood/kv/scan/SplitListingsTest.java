@@ -205,7 +205,7 @@ class SplitListingsTest {
       ClusterRangeScan.Page page =
           ClusterRangeScan.page(groups, next.get(), OPTIONS).join().value();
       page.records().forEach(named -> names.add(named.record().name()));
-      next = page.last().map(last -> all.behind(last, page.endsAtSkipped()));
+      next = page.last().map(all::behind);
     }
     return names;
   }

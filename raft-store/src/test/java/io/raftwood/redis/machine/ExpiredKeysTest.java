@@ -7,16 +7,11 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.NameRange;
-import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.redis.RedisReply;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,26 +95,5 @@ class ExpiredKeysTest {
     redis.call("SET", "k", "w");
     redis.apply(new KvCommand.PurgeExpired(100));
     assertThat(redis.expiredKeys()).isZero();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"11000, 1", "40, 1000000"})
-  void aPageEndsAmongManyOrLargeExpiredStrings(int keys, int bytes) {
-    InMemoryRedis redis = new InMemoryRedis();
-    redis.call(
-        "EVAL",
-        "for i = 1, ARGV[1] do redis.call('psetex', i, 1, ARGV[2]) end",
-        "0",
-        "" + keys,
-        "v".repeat(bytes));
-    redis.pass(1);
-    KvQuery range = new KvQuery.Range(RecordKind.KEY, Bytes.EMPTY, NameRange.ALL, false, 10, false);
-    assertThat(((KvResult.Range) redis.query(range)).last()).isPresent();
-    KvQuery scan =
-        new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, Optional.empty(), 10, true, Optional.empty());
-    assertThat(((KvResult.Page) redis.query(scan)).last()).isPresent();
-    redis.call("SET", "live", "v");
-    assertThat(redis.call("KEYS", "*"))
-        .isEqualTo(new RedisReply.Array(List.of(new RedisReply.Bulk(Bytes.utf8("live")))));
   }
 }

@@ -9,8 +9,6 @@ import io.raftwood.kv.NameRange;
 import io.raftwood.kv.scan.ClusterCount;
 import io.raftwood.kv.scan.ClusterRangeScan;
 import io.raftwood.kv.scan.ScanCursor;
-import io.raftwood.level.Feature;
-import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
@@ -28,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 
 /**
  * {@code range}: the records of the whole cluster in the order of their names, page by page. An
@@ -40,11 +37,7 @@ public final class RangeHandler {
   private static final String JSON_TYPE = "application/json";
   private static final int LIMIT_DEFAULT = 100;
 
-  /** In place of a cursor's slot, which pages do not use: its name was skipped, not listed. */
-  private static final int SKIPPED = 1;
-
   private final KvGroups groups;
-  private final IntSupplier level;
   private final LongReads reads;
   private final RequestParameters parameters = new RequestParameters(HustdbDialect.DEFAULT);
   private final HttpSettings settings;
@@ -63,10 +56,9 @@ public final class RangeHandler {
       Optional<Folders> folders,
       Optional<ScanCursor> from) {}
 
-  /** Ranges of {@code groups}, in a cluster at the feature level {@code level}. */
-  public RangeHandler(KvGroups groups, IntSupplier level, LongReads reads, HttpSettings settings) {
+  /** Ranges of {@code groups}. */
+  public RangeHandler(KvGroups groups, LongReads reads, HttpSettings settings) {
     this.groups = groups;
-    this.level = level;
     this.reads = reads;
     this.settings = settings;
   }
@@ -92,8 +84,7 @@ public final class RangeHandler {
             limit(query),
             parameters.flag(query, "values", true),
             asked.folders());
-    ClusterRangeScan.Request page =
-        asked.from().map(last -> all.behind(last.place(), last.slot() == SKIPPED)).orElse(all);
+    ClusterRangeScan.Request page = asked.from().map(last -> all.behind(last.place())).orElse(all);
     call.respondWhen(
         page(asked.cursors(), page, options(call, query, call.executor())), reply -> reply);
   }
@@ -105,29 +96,13 @@ public final class RangeHandler {
 
   private CompletableFuture<Reply> page(
       CursorText cursors, ClusterRangeScan.Request request, RequestOptions options) {
-    return resumablePage(request, options)
+    return ClusterRangeScan.page(groups, request, options)
         .thenApply(
             page -> {
-              int mark = page.value().endsAtSkipped() ? SKIPPED : 0;
-              String next =
-                  cursors.json(page.value().last().map(last -> new ScanCursor(mark, last)));
+              String next = cursors.json(page.value().last().map(last -> new ScanCursor(0, last)));
               Bytes json = RangeJson.page(page.value().records(), request.folders(), next);
               return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(page, options.consistency());
             });
-  }
-
-  /** An older node would take a cursor within a folder for the end of that folder. */
-  private CompletableFuture<Replicated<ClusterRangeScan.Page>> resumablePage(
-      ClusterRangeScan.Request request, RequestOptions options) {
-    return ClusterRangeScan.page(groups, request, options)
-        .thenCompose(
-            page ->
-                page.value().endsAtSkipped()
-                        && request.folders().isPresent()
-                        && !Feature.CURSORS_IN_FOLDERS.isEnabledAt(level.getAsInt())
-                    ? resumablePage(
-                        request.behind(page.value().last().orElseThrow(), true), options)
-                    : CompletableFuture.completedFuture(page));
   }
 
   private CompletableFuture<Reply> count(Asked asked, RequestOptions options) {
