@@ -100,6 +100,8 @@
       junit.jupiter.execution.timeout.threaddump.enabled=true
       junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </junit.parameters>
+    <!-- The limit of a JVM that runs integration tests. -->
+    <raftwood.fork-seconds>3600</raftwood.fork-seconds>
     <!-- The tags of the tests that run: docs/internals/developing.md. Profiles choose others. -->
     <raftwood.unit-tests>!cluster &amp; !long &amp; !compute &amp; !release</raftwood.unit-tests>
     <raftwood.cluster-tests>cluster &amp; !long &amp; !release</raftwood.cluster-tests>
@@ -457,7 +459,7 @@
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${raftwood.fork-seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>${junit.parameters}</configurationParameters>
             </properties>

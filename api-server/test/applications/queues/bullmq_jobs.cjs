@@ -8,7 +8,9 @@ const connection = process.argv[3] === 'direct' ? { ...sentinels[0], db: 2 } : {
   name: 'mymaster', sentinels, db: 2,
   failoverDetector: true, sentinelCommandTimeout: 2000, connectTimeout: 2000,
   disconnectTimeout: 5000, socketTimeout: 15000,
+  ...JSON.parse(process.env.CONNECTION ?? '{}'),
 };
+const jobOptions = process.env.KEPT_JOBS ? { removeOnComplete: Number(process.env.KEPT_JOBS) } : {};
 const report = (error) => console.log(`error: ${error.message}`);
 
 const handlers = {
@@ -32,7 +34,7 @@ async function work() {
 async function submit() {
   const queue = new Queue('jobs', { connection }).on('error', report);
   for await (const number of createInterface({ input: process.stdin })) {
-    await queue.add('note', number).then(
+    await queue.add('note', number, jobOptions).then(
       () => console.log(`accepted ${number}`),
       (error) => console.log(`failed ${number}: ${error.message}`),
     );

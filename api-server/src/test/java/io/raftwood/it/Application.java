@@ -38,6 +38,17 @@ final class Application implements AutoCloseable {
    */
   Application(String program, List<Integer> ports, Path directory, String... arguments)
       throws IOException {
+    this(program, ports, directory, Map.of(), arguments);
+  }
+
+  /** Starts it with further environment {@code variables}. */
+  Application(
+      String program,
+      List<Integer> ports,
+      Path directory,
+      Map<String, String> variables,
+      String... arguments)
+      throws IOException {
     name = program + " " + String.join(" ", arguments);
     List<String> argv = new ArrayList<>();
     argv.add(INTERPRETERS.get(program.substring(program.lastIndexOf('.') + 1)));
@@ -49,6 +60,7 @@ final class Application implements AutoCloseable {
     environment.put("PORTS", ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
     environment.put("NODE_PATH", NODE_MODULES.toString());
     environment.put("PYTHONDONTWRITEBYTECODE", "1");
+    environment.putAll(variables);
     process = builder.start();
   }
 

@@ -18,8 +18,11 @@ final class CommandsHere {
 
   /** Against {@code cluster}'s nodes. */
   CommandsHere(Cluster cluster) {
-    environment =
-        Map.of("RAFTWOOD_ENDPOINTS", CliProcess.endpoints(cluster), "RAFTWOOD_TIMEOUT", "60");
+    this(Map.of("RAFTWOOD_ENDPOINTS", CliProcess.endpoints(cluster), "RAFTWOOD_TIMEOUT", "60"));
+  }
+
+  CommandsHere(Map<String, String> environment) {
+    this.environment = environment;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -34,6 +35,7 @@ final class JobQueue implements AutoCloseable {
   private final Library library;
   private final List<Integer> ports;
   private final Path directory;
+  private final Map<String, String> environment;
   private final List<Application> workers = new CopyOnWriteArrayList<>();
   private final List<Application> producers = new ArrayList<>();
   private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
@@ -56,6 +58,11 @@ final class JobQueue implements AutoCloseable {
 
   /** Producers and the first worker ask the Sentinels at {@code ports} in this order. */
   JobQueue(Library library, List<Integer> ports, Path directory) {
+    this(library, ports, directory, Map.of());
+  }
+
+  JobQueue(Library library, List<Integer> ports, Path directory, Map<String, String> environment) {
+    this.environment = environment;
     this.library = library;
     this.ports = List.copyOf(ports);
     this.directory = directory;
@@ -79,7 +86,7 @@ final class JobQueue implements AutoCloseable {
   private void startWorker() throws IOException {
     List<Integer> order = new ArrayList<>(ports);
     Collections.rotate(order, -workers.size());
-    workers.add(new Application(library.program, order, directory, work));
+    workers.add(new Application(library.program, order, directory, environment, work));
   }
 
   /** How many workers have exited. Each is replaced, as by a service manager. */
@@ -89,7 +96,8 @@ final class JobQueue implements AutoCloseable {
 
   /** Tries what the library offers beside plain jobs. */
   void tryFeatures() throws IOException {
-    try (Application features = new Application(library.program, ports, directory, "features")) {
+    try (Application features =
+        new Application(library.program, ports, directory, environment, "features")) {
       features.awaitSuccess(LIMIT);
     }
   }
@@ -116,7 +124,8 @@ final class JobQueue implements AutoCloseable {
             given.addAndGet(jobs);
           }
         };
-    var unused = ticker.scheduleWithFixedDelay(tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    long delay = Math.max(TICK_MILLIS, 1000 / rate);
+    var unused = ticker.scheduleWithFixedDelay(tick, 0, delay, TimeUnit.MILLISECONDS);
   }
 
   void stopSubmitting() {
@@ -126,7 +135,8 @@ final class JobQueue implements AutoCloseable {
   }
 
   private Application startProducer() throws IOException {
-    Application producer = new Application(library.program, ports, directory, "submit");
+    Application producer =
+        new Application(library.program, ports, directory, environment, "submit");
     producers.add(producer);
     return producer;
   }

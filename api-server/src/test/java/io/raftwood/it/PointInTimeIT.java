@@ -195,7 +195,7 @@ class PointInTimeIT {
   }
 
   /** They have the SHA-256 of each group's records and trees. */
-  private static String parts(JSONObject manifest) {
+  static String parts(JSONObject manifest) {
     return manifest.getJSONArray("parts").toString();
   }
 
@@ -207,7 +207,7 @@ class PointInTimeIT {
     return views;
   }
 
-  private static String positions(JSONObject manifest) {
+  static String positions(JSONObject manifest) {
     return views(manifest).values().stream()
         .map(view -> view.get("group") + "=" + view.get("index"))
         .collect(Collectors.joining(","));

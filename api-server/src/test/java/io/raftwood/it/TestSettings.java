@@ -26,6 +26,7 @@ package io.raftwood.it;
  *       backlog-scenarios}, the large {@code redis-clients}, the {@code plain-keys} beside growing
  *       queues.
  *   <li>Users: {@code tenant-writes} between changes, {@code revocation-seconds}.
+ *   <li>Soak: {@code soak-minutes}, {@code soak-rate-percent}, {@code soak-keys}.
  * </ul>
  */
 final class TestSettings {

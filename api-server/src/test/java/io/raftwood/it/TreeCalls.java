@@ -17,7 +17,7 @@ final class TreeCalls implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final long PACE_NANOS = 50_000_000;
-  private static final HttpReply.Header FORM =
+  static final HttpReply.Header FORM =
       new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded");
 
   private final List<HustdbClient> nodes = new ArrayList<>();
