@@ -5,7 +5,7 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.undertow.protocols.ssl.UndertowXnioSsl;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.xnio.IoUtils;
@@ -30,7 +30,7 @@ final class TlsLayer {
   private final OptionMap options;
   private final Duration handshake;
   private final Bytes plainReply;
-  private final ThreadPoolExecutor signatures;
+  private final ThreadPoolExecutor signatures = handshakePool();
 
   /**
    * Encrypts as {@code settings} say.
@@ -42,7 +42,6 @@ final class TlsLayer {
     this.settings = settings;
     this.handshake = handshake;
     this.plainReply = plainReply;
-    this.signatures = Daemons.pool("http-handshakes", 1, new ArrayBlockingQueue<>(WAITING_MAX));
     this.tls =
         new UndertowXnioSsl(
             Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);
@@ -52,6 +51,22 @@ final class TlsLayer {
             settings.clientCertificates()
                 ? SslClientAuthMode.REQUESTED
                 : SslClientAuthMode.NOT_REQUESTED);
+  }
+
+  /**
+   * Serves the newest first. In the order of arrival, a backlog longer than the clients' timeout
+   * would never end: each handshake would be for a client that has given up and queued again.
+   */
+  static ThreadPoolExecutor handshakePool() {
+    return Daemons.pool(
+        "http-handshakes",
+        1,
+        new LinkedBlockingDeque<>(WAITING_MAX) {
+          @Override
+          public boolean offer(Runnable task) {
+            return offerFirst(task);
+          }
+        });
   }
 
   /** Wraps {@code socket} in TLS; the handshake has yet to happen. */
