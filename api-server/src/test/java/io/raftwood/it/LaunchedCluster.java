@@ -26,7 +26,7 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
           ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
           : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
 
-  private static final Map<String, String> MALLOC =
+  static final Map<String, String> MALLOC =
       Map.of(
           "MALLOC_ARENA_MAX",
           "4",

@@ -45,15 +45,6 @@ final class SoakCluster implements AutoCloseable {
           "-XX:G1HeapWastePercent=1",
           "-Dio.netty.allocator.numDirectArenas=1");
 
-  private static final Map<String, String> MALLOC =
-      Map.of(
-          "MALLOC_ARENA_MAX",
-          "4",
-          "MALLOC_MMAP_THRESHOLD_",
-          "4194304",
-          "MALLOC_TRIM_THRESHOLD_",
-          "4194304");
-
   final List<Integer> httpsPorts = FreePorts.take(NODES);
   final List<Integer> redisPorts = FreePorts.take(NODES);
   final List<Integer> sentinelPorts = FreePorts.take(NODES);
@@ -98,7 +89,7 @@ final class SoakCluster implements AutoCloseable {
 
   private Map<String, String> environment(int node) {
     TlsFiles files = TestCertificates.node("n" + (node + 1));
-    Map<String, String> environment = new HashMap<>(MALLOC);
+    Map<String, String> environment = new HashMap<>(LaunchedCluster.MALLOC);
     environment.put("RAFTWOOD_TLS_CA", ca.toString());
     environment.put("RAFTWOOD_TLS_CERTIFICATE", files.certificate().toString());
     environment.put("RAFTWOOD_TLS_KEY", files.key().toString());
