@@ -35,6 +35,19 @@ class LauncherTest {
             System.out.printf("nominal %d, max %d%n",
                 io.raftwood.memory.NominalHeap.BYTES >> 20, Runtime.getRuntime().maxMemory() >> 20);
           }
+          if (args[1].equals("profile")) {
+            var first = new java.util.concurrent.CompletableFuture<String>();
+            sun.misc.Signal.handle(new sun.misc.Signal("USR2"), signal -> first.complete("SIGUSR2"));
+            var recording = new jdk.jfr.consumer.RecordingStream();
+            recording.enable("jdk.ExecutionSample").withPeriod(java.time.Duration.ofMillis(10));
+            recording.onEvent(event -> first.complete("a sample"));
+            recording.startAsync();
+            while (!first.isDone()) {
+              java.math.BigInteger.TEN.pow(1000);
+            }
+            System.out.println("got " + first.get());
+            System.exit(0);
+          }
           boolean there = java.nio.file.Files.exists(java.nio.file.Path.of(args[1]));
           System.out.write((args[0] + " " + there).getBytes("UTF-8"));
           System.out.flush();
@@ -63,7 +76,7 @@ class LauncherTest {
     Path source = Files.writeString(directory.resolve("RaftwoodMain.java"), PROGRAM);
     int code =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, null, null, "-d", directory.toString(), source.toString());
+            .run(null, null, null, "-XDignore.symbol.file", "-d", "" + directory, "" + source);
     assertThat(code).isZero();
     String name = "io/raftwood/cli/RaftwoodMain.class";
     Path jar = Files.createDirectories(directory.resolve("lib")).resolve("program.jar");
@@ -251,6 +264,11 @@ class LauncherTest {
         done
         """;
     assertThat(said(calls).lines()).containsExactly("program.jar", "program.jar bench-1.jar");
+  }
+
+  @Test
+  void flightRecorderSamplesANodeThatHandlesSigusr2() throws IOException {
+    assertThat(said("bash raftwood server profile")).contains("got a sample");
   }
 
   private String said(String calls) throws IOException {
