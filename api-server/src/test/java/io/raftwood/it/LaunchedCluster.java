@@ -44,6 +44,10 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
       whole = whole.withEnvironment(i, environment);
     }
     List<String> program = new ArrayList<>(COLLECTOR);
+    if (TestSettings.text("jvm-options", "").isEmpty()) {
+      // Otherwise the parallel collector shrinks the heap, and grows it by full collections.
+      program.add("-Xms512m");
+    }
     // A future would swallow the error.
     program.add("-XX:+ExitOnOutOfMemoryError");
     program.addAll(PackagedProgram.javaOptions());
