@@ -1,7 +1,6 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.Deadline;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,7 +26,8 @@ final class LargeCommandThrottle {
   private final WorkingMemory memory;
   private final Queue<Unwritten> unwritten = new ConcurrentLinkedQueue<>();
   private volatile boolean awaitsMemory;
-  private volatile double nanosPerByte = FIRST_NANOS_PER_BYTE;
+  private volatile double nanosPerByteToApply = FIRST_NANOS_PER_BYTE;
+  private volatile double nanosPerByteToReply = FIRST_NANOS_PER_BYTE;
 
   /** An entry that has working memory until it is in the log. */
   private record Unwritten(Object entry, WorkingMemory.Grant grant) {}
@@ -85,11 +85,13 @@ final class LargeCommandThrottle {
 
   /**
    * Whether a command will be applied in time, as it seems from the last one: an outcome that
-   * nobody knows is worse than a refusal.
+   * nobody knows is worse than a refusal. With a grace, its apply only has to begin in time.
    */
-  boolean lasts(long bytes, Deadline deadline) {
+  boolean lasts(Proposal command) {
+    long bytes = command.bytes();
+    double nanosPerByte = command.grace.isZero() ? nanosPerByteToReply : nanosPerByteToApply;
     long expected = isLarge(bytes) ? Math.min((long) (nanosPerByte * bytes), NANOS_MAX) : 0;
-    return deadline.remainingNanos() > expected;
+    return command.deadline.remainingNanos() > expected;
   }
 
   /** A command of so many bytes was proposed. */
@@ -99,10 +101,17 @@ final class LargeCommandThrottle {
     }
   }
 
+  /** The apply of a command of so many bytes begins, {@code nanos} after its proposal. */
+  void applying(long bytes, long nanos) {
+    if (isLarge(bytes)) {
+      nanosPerByteToApply = (double) nanos / bytes;
+    }
+  }
+
   /** A command of so many bytes has its outcome, after {@code nanos}. */
   void replied(long bytes, long nanos) {
     if (isLarge(bytes)) {
-      nanosPerByte = (double) nanos / bytes;
+      nanosPerByteToReply = (double) nanos / bytes;
       inFlight.decrementAndGet();
     }
   }

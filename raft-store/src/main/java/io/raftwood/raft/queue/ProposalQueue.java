@@ -317,7 +317,7 @@ public final class ProposalQueue {
     if (!next.claim()) {
       return false;
     }
-    if (large.lasts(next.bytes(), next.deadline)) {
+    if (large.lasts(next)) {
       return true;
     }
     settle(next);
@@ -369,6 +369,7 @@ public final class ProposalQueue {
     @Override
     public ApplyProgress applying() {
       applying = true;
+      large.applying(firstBytes(), delay.now() - sentNanos);
       return new ApplyTimer(batch, delay::now);
     }
 

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -60,6 +61,26 @@ class TurnsTest {
     while (queue.size() > 0) {
       assertThat(appliedUntil(submit("set", QUICK))).hasSizeLessThanOrEqualTo(3);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PT0.1S, PT9S, PT1M, false", "PT0.1S, PT9S, PT0S, true", "PT9S, PT0S, PT1M, true"})
+  void aLargeCommandWithGraceNeedsOnlyTheTimeToBeReplicated(
+      Duration replication, Duration apply, Duration grace, boolean refused) {
+    Command large = Command.of(1, Bytes.utf8("x".repeat(2 << 20)));
+    CompletableFuture<Committed> first = queue.submit(large, LATER);
+    now += replication.toNanos();
+    sink.sent.get(0).outcome().applying();
+    now += apply.toNanos();
+    sink.sent.get(0).applied(1);
+    assertThat(first).isCompleted();
+
+    Deadline soon = Deadline.after(Duration.ofSeconds(5));
+    CompletableFuture<Committed> second =
+        queue.submit(large, soon, grace, CommandCosts.Estimate.NONE);
+
+    assertThat(second.isCompletedExceptionally()).isEqualTo(refused);
+    assertThat(sink.sent).hasSize(refused ? 1 : 2);
   }
 
   @Test
