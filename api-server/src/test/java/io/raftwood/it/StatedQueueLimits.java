@@ -197,19 +197,22 @@ final class StatedQueueLimits {
 
   private static List<StatedLimit> waits() {
     IntFunction<String> keys = n -> each(n, i -> " awaited" + i);
+    // A call that times out before an overloaded node has read its keys gets nil, not the refusal.
+    IntFunction<String> timeout = n -> n > 15_000 ? " 0" : " 1";
+    IntFunction<String> block = n -> n > 15_000 ? " BLOCK 0" : " BLOCK 1000";
     return List.of(
         between(
             "list keys of BLPOP",
             15_000,
             17_000,
             "keys to wait for",
-            n -> call("BLPOP" + keys.apply(n) + " 1")),
+            n -> call("BLPOP" + keys.apply(n) + timeout.apply(n))),
         between(
             "stream keys of XREAD",
             15_000,
             17_000,
             "keys to wait for",
-            n -> call("XREAD BLOCK 1000 STREAMS" + keys.apply(n) + " $".repeat(n))));
+            n -> call("XREAD" + block.apply(n) + " STREAMS" + keys.apply(n) + " $".repeat(n))));
   }
 
   private static Probe call(String words) {
