@@ -24,6 +24,7 @@ public final class LeaderPreference {
   /** Having led for so long, the first voter gets leadership back after {@link #CALM} again. */
   static final Duration TRUST = Duration.ofMinutes(1);
 
+  /** A replication lag of so many entries does not begin the wait anew. */
   private static final long LAG = 1_000;
 
   private final LongSupplier nanoClock;
@@ -68,7 +69,8 @@ public final class LeaderPreference {
       }
       return Optional.empty();
     }
-    if (!ready || lasted.compareTo(calm(watch.attempts())) < 0) {
+    // A new leader serves nothing until it has applied its backlog, and few entries can take long.
+    if (!ready || seen.lacksEntries(preferred) || lasted.compareTo(calm(watch.attempts())) < 0) {
       return Optional.empty();
     }
     watches.put(group, new Watch(watch.sight(), now, watch.attempts() + 1));

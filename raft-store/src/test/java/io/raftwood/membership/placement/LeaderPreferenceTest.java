@@ -45,7 +45,14 @@ class LeaderPreferenceTest {
     GroupObservation down =
         new GroupObservation(WANTED, TWO, 5000, Map.of(TWO, 5000L, THREE, 5000L), Set.of());
     assertThat(secondsUntilTransfer(down, 100)).isEqualTo(-1);
-    assertThat(secondsUntilTransfer(seen(WANTED, TWO, 4000), 20)).isEqualTo(5);
+    assertThat(secondsUntilTransfer(TWO_LEADS, 20)).isEqualTo(5);
+  }
+
+  @Test
+  void aSmallLagPostponesTheTransferWithoutBeginningTheWaitAnew() {
+    assertThat(secondsUntilTransfer(seen(WANTED, TWO, 4000), 100)).isEqualTo(-1);
+    assertThat(secondsUntilTransfer(seen(WANTED, TWO, 4999), 1)).isEqualTo(-1);
+    assertThat(secondsUntilTransfer(TWO_LEADS, 20)).isZero();
   }
 
   @Test
