@@ -18,7 +18,6 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.machine.SampleLog;
 import io.raftwood.redis.machine.command.WorkLimit;
 import java.io.File;
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -141,48 +140,35 @@ class FormerApplyIT {
   }
 
   private void assertSameOutcomes(FormerBuild build, int level) throws Exception {
-    String ourClasses = System.getProperty("java.class.path");
     // The release's classes come first, and the tests' own behind them.
-    String theirClasses = classPath(build) + File.pathSeparator + ourClasses;
+    String classPath =
+        classPath(build) + File.pathSeparator + System.getProperty("java.class.path");
     List<String> entries =
         SampleLog.entries(level, SEED, CALLS / 10).stream()
             .map(entry -> Base64.getEncoder().encodeToString(entry.unsafeArray()))
             .toList();
     Path log = Files.write(directory.resolve("log"), entries);
+    Path outcomes = directory.resolve("outcomes");
+    Path output = directory.resolve("output");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    try (Replaying present = replay(ourClasses, log, "present");
-        Replaying release = replay(theirClasses, log, "release")) {
-      List<String> ours = present.awaitOutcomes();
-      List<String> theirs = release.awaitOutcomes();
+    Process release =
+        new ProcessBuilder(java, "-cp", classPath, Replay.class.getName(), "" + log, "" + outcomes)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      List<String> ours = Replay.outcomes(entries);
 
-      assertThat(release.output()).content().contains(build.commit);
+      assertThat(release.waitFor()).as(Files.readString(output)).isZero();
+      assertThat(output).content().contains(build.commit);
+      List<String> theirs = Files.readAllLines(outcomes);
       assertThat(ours).hasSameSizeAs(theirs).hasSizeGreaterThan(CALLS / 4);
       for (int i = 0; i < ours.size(); i++) {
         assertThat(ours.get(i)).as("seed " + SEED).isEqualTo(theirs.get(i));
       }
-    }
-  }
-
-  /** This build gets a process too, since the test's JVM has no optimizing compiler. */
-  private Replaying replay(String classPath, Path log, String name) throws IOException {
-    Path outcomes = directory.resolve(name + ".outcomes");
-    Path output = directory.resolve(name + ".output");
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    ProcessBuilder builder = new ProcessBuilder(java, "-ea", "-XX:+UseSerialGC", "-cp", classPath);
-    builder.command().addAll(List.of(Replay.class.getName(), "" + log, "" + outcomes));
-    builder.redirectErrorStream(true).redirectOutput(output.toFile());
-    return new Replaying(builder.start(), outcomes, output);
-  }
-
-  private record Replaying(Process process, Path outcomes, Path output) implements AutoCloseable {
-    List<String> awaitOutcomes() throws IOException, InterruptedException {
-      assertThat(process.waitFor()).as(Files.readString(output)).isZero();
-      return Files.readAllLines(outcomes);
-    }
-
-    @Override
-    public void close() {
-      process.destroy();
+    } finally {
+      release.destroy();
     }
   }
 }

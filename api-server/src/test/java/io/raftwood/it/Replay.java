@@ -45,7 +45,7 @@ final class Replay {
   }
 
   /** For each entry its result, events and charges, and now and then a checksum of all rows. */
-  private static List<String> outcomes(List<String> entries) {
+  static List<String> outcomes(List<String> entries) {
     Replay replay = new Replay();
     List<String> outcomes = new ArrayList<>();
     for (int index = 1; index <= entries.size(); index++) {
