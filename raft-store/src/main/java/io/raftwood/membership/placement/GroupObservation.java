@@ -56,6 +56,14 @@ public record GroupObservation(
     return live(peer) && !caughtUp(peer, 0);
   }
 
+  /**
+   * Whether {@code peer} is a voting follower without replication lag. A new leader serves nothing
+   * until it has applied its backlog, and few entries can take long.
+   */
+  boolean canTakeOver(PeerId peer) {
+    return !peer.equals(leader) && actual.voters().contains(peer) && caughtUp(peer, 0);
+  }
+
   /** Whether a majority of {@code voters} runs. */
   boolean majorityLive(Collection<PeerId> voters) {
     long live = Set.copyOf(voters).stream().filter(this::live).count();

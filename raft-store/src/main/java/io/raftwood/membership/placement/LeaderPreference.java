@@ -69,8 +69,7 @@ public final class LeaderPreference {
       }
       return Optional.empty();
     }
-    // A new leader serves nothing until it has applied its backlog, and few entries can take long.
-    if (!ready || seen.lacksEntries(preferred) || lasted.compareTo(calm(watch.attempts())) < 0) {
+    if (!ready || !seen.canTakeOver(preferred) || lasted.compareTo(calm(watch.attempts())) < 0) {
       return Optional.empty();
     }
     watches.put(group, new Watch(watch.sight(), now, watch.attempts() + 1));

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 public final class LeadershipRequests implements Consumer<String> {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipRequests.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long LAG = 1_000;
 
   private final ClusterDirectory directory;
   private final GroupObserver groups;
@@ -46,11 +45,7 @@ public final class LeadershipRequests implements Consumer<String> {
     if (seen.isEmpty() || leader.isEmpty() || first.isEmpty()) {
       return;
     }
-    boolean can =
-        !seen.get().leader().equals(first.get())
-            && seen.get().actual().voters().contains(first.get())
-            && seen.get().caughtUp(first.get(), LAG);
-    if (can) {
+    if (seen.get().canTakeOver(first.get())) {
       MembershipStepRequest request =
           new MembershipStepRequest(
               map.clusterId(),

@@ -104,9 +104,7 @@ public final class PlacementStep {
   /** A wanted voter that can take leadership over. */
   private Optional<PeerId> heir() {
     return wanted.voters().stream()
-        .filter(peer -> !peer.equals(seen.leader()))
-        .filter(seen.actual().voters()::contains)
-        .filter(peer -> seen.caughtUp(peer, lag))
+        .filter(seen::canTakeOver)
         .findFirst();
   }
 

@@ -58,6 +58,15 @@ class PlacementStepTest {
   }
 
   @Test
+  void anUnwantedLeaderHandsOverOnlyToAVoterWithoutABacklog() {
+    GroupPlacement wanted = placement(List.of(B, C), List.of());
+    GroupPlacement actual = placement(List.of(A, B, C), List.of());
+    assertThat(next(wanted, actual, A, Map.of(A, 100L, B, 99L, C, 99L))).isEmpty();
+    assertThat(next(wanted, actual, A, Map.of(A, 100L, B, 99L, C, 100L)))
+        .contains(new MembershipStep.TransferLeadership(C));
+  }
+
+  @Test
   void theOnlyVoterMovesToAnotherNode() {
     GroupPlacement wanted = placement(List.of(B), List.of());
     Map<PeerId, Long> applied = Map.of(A, 100L, B, 100L);
