@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,7 +84,7 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       senders.execute(() -> send(socket));
-      InputStream in = new BufferedInputStream(socket.getInputStream(), PIECE_BYTES);
+      InputStream in = new UnlockedInput(socket.getInputStream());
       return commands == 0 ? httpOutcome(in) : redisOutcome(in);
     }
   }
@@ -102,16 +103,35 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
     String outcome = OK;
     long left = commands;
     while (left-- > 0) {
-      String line = line(in);
-      if (line.startsWith("*")) {
-        left += Math.max(0, Long.parseLong(line.substring(1)));
-      } else if (line.startsWith("$") && !line.equals("$-1")) {
-        in.skipNBytes(Long.parseLong(line.substring(1)) + 2);
-      } else if (line.startsWith("-") && outcome.equals(OK)) {
-        outcome = line.substring(1);
+      switch (next(in)) {
+        case '*' -> left += Math.max(0, number(in));
+        case ':' -> number(in);
+        case '$' -> {
+          long length = number(in);
+          in.skipNBytes(length < 0 ? 0 : length + 2);
+        }
+        case '-' -> {
+          String error = line(in);
+          outcome = outcome.equals(OK) ? error : outcome;
+        }
+        default -> line(in);
       }
     }
     return outcome;
+  }
+
+  /** The rest of a line, without making a string of it: a reply can have millions. */
+  private static long number(InputStream in) throws IOException {
+    long sign = 1;
+    long number = 0;
+    for (int next = next(in); next != '\n'; next = next(in)) {
+      if (next == '-') {
+        sign = -1;
+      } else if (next != '\r') {
+        number = 10 * number + Objects.checkIndex(next - '0', 10);
+      }
+    }
+    return sign * number;
   }
 
   private static String httpOutcome(InputStream in) throws IOException {
@@ -157,12 +177,30 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
 
   private static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new EOFException("closed without a whole reply");
-      }
+    for (int next = next(in); next != '\n'; next = next(in)) {
       line.append((char) next);
     }
     return line.toString().strip();
+  }
+
+  private static int next(InputStream in) throws IOException {
+    int next = in.read();
+    if (next < 0) {
+      throw new EOFException("closed without a whole reply");
+    }
+    return next;
+  }
+
+  /** A lock for each byte would cost the test more CPU than a reply costs the node. */
+  private static final class UnlockedInput extends BufferedInputStream {
+    UnlockedInput(InputStream in) {
+      super(in, PIECE_BYTES);
+    }
+
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // One thread reads.
+    public int read() throws IOException {
+      return pos < count ? buf[pos++] & 0xff : super.read();
+    }
   }
 }
