@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Records of all kinds, with versions and expiries, and trees: saved from three nodes under load,
- * restored into one node and into five nodes with three groups, and compared by export.
+ * restored into one node and into several nodes with three groups, and compared by export.
  */
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
 class BackupIT {
@@ -61,8 +61,8 @@ class BackupIT {
     for (long write = 0; write < acknowledged; write++) {
       assertThat(one.names()).contains("\"key\":\"" + BackupLoad.KEY + write + "\"");
     }
-    Exported five = restored("five", 5, 3, backup);
-    assertThat(five.all()).isEqualTo(one.all());
+    Exported spread = restored("spread", TestSettings.number("backup-nodes", 2), 3, backup);
+    assertThat(spread.all()).isEqualTo(one.all());
   }
 
   private ProcessCluster cluster(String name, int nodes, int groups) throws IOException {

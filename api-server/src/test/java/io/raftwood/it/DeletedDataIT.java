@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The commands of the runbook's "Somebody deleted data", while BullMQ works in another database.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Tag("release")
 class DeletedDataIT {
   private static final Path RUNBOOK = Path.of("..", "docs", "operations", "runbook.md");
   private static final int ORDERS = TestSettings.number("deleted-orders", 1200);

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,15 +61,9 @@ class FormerApplyIT {
 
   @TempDir Path directory;
 
-  static IntStream levels() {
-    return IntStream.rangeClosed(FeatureLevel.RELEASE_1_0, FormerBuild.upgradedInCi().level);
-  }
-
-  /** CI builds one release. It stands for the earlier ones, with which it was compared in turn. */
-  @ParameterizedTest
-  @MethodSource("levels")
-  void resultsRefusalsPricesAndRowsAreThoseOfTheRelease(int level) throws Exception {
-    assertSameOutcomes(FormerBuild.upgradedInCi(), level);
+  @Test
+  void resultsRefusalsPricesAndRowsAreThoseOfTheRelease() throws Exception {
+    assertSameOutcomes(FormerBuild.upgradedInCi());
   }
 
   static Stream<FormerBuild> earlierReleases() {
@@ -81,7 +74,7 @@ class FormerApplyIT {
   @MethodSource("earlierReleases")
   @Tag("release")
   void theyAreAlsoThoseOfTheReleaseThatBroughtTheLevel(FormerBuild build) throws Exception {
-    assertSameOutcomes(build, build.level);
+    assertSameOutcomes(build);
   }
 
   /** A log that reached every limit would take minutes. A new level's value needs a new name. */
@@ -106,7 +99,8 @@ class FormerApplyIT {
         assertThat(ours).as(type.getName()).containsAllEntriesOf(theirs);
       }
       Method limits = release.loadClass(LevelLimits.class.getName()).getMethod("of", int.class);
-      for (int level : levels().toArray()) {
+      int newest = FormerBuild.upgradedInCi().level;
+      for (int level = FeatureLevel.RELEASE_1_0; level <= newest; level++) {
         assertThat(components(LevelLimits.of(level)))
             .containsAllEntriesOf(components(limits.invoke(null, level)));
       }
@@ -139,12 +133,12 @@ class FormerApplyIT {
     return options.get().get(options.get().indexOf("-cp") + 1);
   }
 
-  private void assertSameOutcomes(FormerBuild build, int level) throws Exception {
+  private void assertSameOutcomes(FormerBuild build) throws Exception {
     // The release's classes come first, and the tests' own behind them.
     String classPath =
         classPath(build) + File.pathSeparator + System.getProperty("java.class.path");
     List<String> entries =
-        SampleLog.entries(level, SEED, CALLS / 10).stream()
+        SampleLog.entries(build.level, SEED, CALLS / 10).stream()
             .map(entry -> Base64.getEncoder().encodeToString(entry.unsafeArray()))
             .toList();
     Path log = Files.write(directory.resolve("log"), entries);

@@ -14,9 +14,9 @@ package io.raftwood.it;
  *       expiry-seconds}, {@code expiry-ttl}, {@code compare-seconds}, {@code unread-seconds} of a
  *       watcher, {@code leader-kills}, {@code leader-silences}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
- *       backup-records}, {@code backup-entries}, {@code import-records}, {@code console-elements},
- *       {@code group-mib}, {@code group-value-kib}, {@code top-keys}, {@code history-backups},
- *       {@code history-mib}.
+ *       backup-records}, {@code backup-nodes}, {@code backup-entries}, {@code import-records},
+ *       {@code console-elements}, {@code group-mib}, {@code group-value-kib}, {@code top-keys},
+ *       {@code history-backups}, {@code history-mib}.
  *   <li>Operations: {@code upgrade-nodes}, {@code growth-records}, {@code growth-by} (grow or
  *       table), {@code limits}, {@code limits-nodes}, {@code limits-connections}, {@code
  *       split-mib}, {@code split-nodes}, {@code split-free-percents} (of the group, with commas).
