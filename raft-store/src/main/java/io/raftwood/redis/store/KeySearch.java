@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.NameRange;
@@ -11,6 +12,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
@@ -22,14 +24,21 @@ import java.util.function.LongConsumer;
 
 /** All names that match a pattern: keys in the order of names, then objects. For one command. */
 final class KeySearch {
+  private static final RedisReply TOO_SLOW =
+      RedisReply.Error.of("KEYS takes longer than http.request-timeout: use SCAN");
+
   private final KvGroups groups;
   private final GlobPattern pattern;
   private final RequestOptions options;
   private final LongConsumer memory;
   private final List<RedisReply> matching = new ArrayList<>();
+  private final long grantedNanos;
   private NameRange rest;
   private long bytes;
   private boolean stale;
+
+  /** Whether pages were still arriving in the second half of the request's time. */
+  private boolean slow;
 
   private KeySearch(
       KvGroups groups, GlobPattern pattern, RequestOptions options, LongConsumer memory) {
@@ -37,6 +46,7 @@ final class KeySearch {
     this.groups = groups;
     this.pattern = pattern;
     this.options = options;
+    this.grantedNanos = options.deadline().remainingNanos();
     this.rest = NameRange.prefix(pattern.prefix());
   }
 
@@ -51,7 +61,15 @@ final class KeySearch {
     ObjectScan objects = new ObjectScan(client, groups, options, SlotRange.ALL, Optional.empty());
     return StepLoop.run(search::step)
         .thenCompose(done -> StepLoop.run(() -> search.objects(objects)))
-        .thenApply(done -> new Replicated<>(search.reply(), -1, search.stale));
+        .thenApply(done -> new Replicated<>(search.reply(), -1, search.stale))
+        .exceptionallyCompose(search::failed);
+  }
+
+  /** Clients retry after an outage, but a search that is too slow would only time out again. */
+  private CompletableFuture<Replicated<RedisReply>> failed(Throwable failure) {
+    return slow && Futures.cause(failure) instanceof GroupUnavailableException
+        ? CompletableFuture.completedFuture(new Replicated<>(TOO_SLOW, -1, stale))
+        : CompletableFuture.failedFuture(failure);
   }
 
   private CompletableFuture<Boolean> step() {
@@ -73,6 +91,7 @@ final class KeySearch {
   private void take(List<Bytes> names) {
     WorkAccount account = WorkAccount.of(WorkAccount.QUERY_MAX);
     names.forEach(name -> take(name, account));
+    slow = options.deadline().remainingNanos() <= grantedNanos / 2;
   }
 
   private void take(Bytes name, WorkAccount account) {
