@@ -79,15 +79,23 @@ class MonitoringIT {
 
   private String scrapeOfANodeInUse() throws Exception {
     int redisPort = FreePorts.take(1).get(0);
-    ClusterSpec spec = ONE_NODE.withEnvironment(0, Map.of("RAFTWOOD_REDIS_PORT", "" + redisPort));
+    ClusterSpec spec =
+        ONE_NODE
+            .with("history.retention", "1h")
+            .withEnvironment(0, Map.of("RAFTWOOD_REDIS_PORT", "" + redisPort));
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory);
         Jedis redis = new Jedis("127.0.0.1", redisPort, 30_000);
         HustdbClient client = cluster.client(0, Duration.ofSeconds(30))) {
       redis.set("a", "v");
+      // The size of a database without a limit is seldom refreshed.
+      new CommandsHere(cluster).run("admin databases limit 2 1GiB --policy allkeys-lru").ok();
       client.request("PUT", "/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request("POST", "/cache/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request(
           "POST", "/dt/create", List.of(FORM), "tree_id=t".getBytes(StandardCharsets.UTF_8));
+      for (String periodic : List.of("raftwood_database_bytes", "raftwood_history_reach_seconds")) {
+        Await.until(periodic, Cluster.READY_LIMIT, () -> scrape(client).contains(periodic + "{"));
+      }
       return scrape(client);
     }
   }
