@@ -9,11 +9,8 @@ import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.GrowthRecords.Kind;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -267,32 +264,10 @@ class GrowthIT {
   private List<Usage> usage() throws IOException {
     List<Usage> nodes = new ArrayList<>();
     for (int node = 0; node < cluster.size(); node++) {
-      Path data = cluster.node(node).data();
-      nodes.add(new Usage(bytes(data, ".*\\.(sst|blob)"), bytes(data, ".*")));
+      NodeFiles files = cluster.node(node);
+      nodes.add(new Usage(files.bytes(".*\\.(sst|blob)"), files.bytes(".*")));
     }
     return nodes;
-  }
-
-  /** Hard links count once, and files that vanish meanwhile not at all. */
-  private static long bytes(Path root, String pattern) throws IOException {
-    Map<Object, Long> sizes = new HashMap<>();
-    Files.walkFileTree(
-        root,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (root.relativize(file).toString().matches(pattern)) {
-              sizes.put(attributes.fileKey(), attributes.size());
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return sizes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Asks seldom: the nodes need the processors. */

@@ -4,10 +4,14 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -141,6 +145,32 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
         }
       }
     }
+  }
+
+  /**
+   * The size of the data files whose relative paths match. Hard links count once, and files that
+   * vanish meanwhile not at all.
+   */
+  long bytes(String pattern) throws IOException {
+    Path root = data();
+    Map<Object, Long> sizes = new HashMap<>();
+    Files.walkFileTree(
+        root,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (root.relativize(file).toString().matches(pattern)) {
+              sizes.put(attributes.fileKey(), attributes.size());
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return sizes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Copies the data directory to {@code target}, which must not exist; the node must not run. */

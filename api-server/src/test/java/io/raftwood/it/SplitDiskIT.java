@@ -134,9 +134,26 @@ class SplitDiskIT {
           return growth().getBooleanValue("done");
         });
     assertThat(growth().getJSONArray("groups")).hasSize(2);
-    assertThat(usedBytes() - before).as("what the split has left").isLessThan(GROUP_MIB * MIB / 2);
+    for (int node = 0; node < NODES; node++) {
+      assertFreed(node, before);
+    }
     return String.format(
         Locale.ROOT, "done, %d writes, none failed, peak %d MiB", writes, (peak[0] - before) / MIB);
+  }
+
+  private void assertFreed(int node, long usedBefore) throws IOException {
+    NodeFiles files = cluster.node(node);
+    for (String group : List.of("data-0", "data-1")) {
+      assertThat(files.bytes("raft/" + group + "/snapshot/.*"))
+          .as("the snapshot of %s", group)
+          .isBetween(GROUP_MIB * MIB / 4, GROUP_MIB * MIB * 3 / 4);
+    }
+    // An ordinary compaction may have rewritten a half since its snapshot, which keeps the old
+    // files.
+    long rewritten = files.bytes("(raft|tablets/data-.@0)/.*\\.sst") - files.bytes("raft/.*\\.sst");
+    assertThat(usedBytes(node) - rewritten - usedBefore)
+        .as("what the split has left")
+        .isLessThan(GROUP_MIB * MIB / 2);
   }
 
   private void writeUntil(String what, Await.Condition condition) {
