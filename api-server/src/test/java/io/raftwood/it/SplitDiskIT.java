@@ -141,17 +141,23 @@ class SplitDiskIT {
         Locale.ROOT, "done, %d writes, none failed, peak %d MiB", writes, (peak[0] - before) / MIB);
   }
 
+  /**
+   * No snapshot has more than its half, and nothing else has grown. The sum would not tell: once an
+   * ordinary compaction has rewritten a half, its snapshot keeps the old files.
+   */
   private void assertFreed(int node, long usedBefore) throws IOException {
     NodeFiles files = cluster.node(node);
-    for (String group : List.of("data-0", "data-1")) {
-      assertThat(files.bytes("raft/" + group + "/snapshot/.*"))
-          .as("the snapshot of %s", group)
-          .isBetween(GROUP_MIB * MIB / 4, GROUP_MIB * MIB * 3 / 4);
+    for (String snapshots : List.of("raft/data-0/snapshot/", "raft/data-1/snapshot/")) {
+      String[] names = files.data().resolve(snapshots).toFile().list();
+      assertThat(names).as("the last snapshot, and one in progress").hasSizeBetween(1, 2);
+      for (String name : names) {
+        assertThat(files.bytes(snapshots + name + "/.*"))
+            .as(snapshots + name)
+            .isLessThan(GROUP_MIB * MIB * 3 / 4);
+      }
     }
-    // An ordinary compaction may have rewritten a half since its snapshot, which keeps the old
-    // files.
-    long rewritten = files.bytes("(raft|tablets/data-.@0)/.*\\.sst") - files.bytes("raft/.*\\.sst");
-    assertThat(usedBytes(node) - rewritten - usedBefore)
+    long halves = files.bytes("(raft/data-./snapshot|tablets/data-.@0)/.*\\.sst");
+    assertThat((usedBytes(node) - halves) - (usedBefore - GROUP_MIB * MIB))
         .as("what the split has left")
         .isLessThan(GROUP_MIB * MIB / 2);
   }
