@@ -103,9 +103,7 @@ public final class PlacementStep {
 
   /** A wanted voter that can take leadership over. */
   private Optional<PeerId> heir() {
-    return wanted.voters().stream()
-        .filter(seen::canTakeOver)
-        .findFirst();
+    return wanted.voters().stream().filter(seen::canTakeOver).findFirst();
   }
 
   private Optional<MembershipStep> change(List<PeerId> voters) {
