@@ -9,6 +9,7 @@ const Redis = require('ioredis');
 
 const PAGE = 1000;
 const KEPT = 1000;
+const DEFAULT_LOCK_MILLIS = 30000;
 const connection = { host: '127.0.0.1', port: Number(process.env.PORTS.split(',')[0]), db: 2 };
 const redis = new Redis(connection);
 const note = (data) => ({ name: 'note', data });
@@ -122,9 +123,14 @@ async function trim(jobs) {
     copies.zadd(queue.toKey('completed'), page.flatMap((n) => [model.finishedOn - jobs + n, `old-${n}`]));
     (await copies.exec()).forEach(([error]) => assert.ifError(error));
   }));
-  await queue.addBulk(['first', 'second'].map(note));
+  const [, second] = await queue.addBulk(['first', 'second'].map(note));
   await step(`end two jobs and keep ${KEPT}`, async () => {
-    assert.deepEqual(await work(queue, 2, { removeOnComplete: { count: KEPT } }), ['first', 'second']);
+    const options = { removeOnComplete: { count: KEPT } };
+    assert.deepEqual(await work(queue, 2, options), ['first', 'second']);
+    // The script that trims also locks the next job. If it outlasts that lock, the job stalls and needs a worker.
+    if (Date.now() - second.timestamp > DEFAULT_LOCK_MILLIS && !(await second.isCompleted())) {
+      assert.deepEqual(await work(queue, 1, options), ['second']);
+    }
     await until(async () => await queue.getActiveCount() === 0);
   });
   assert.equal(await queue.getCompletedCount(), KEPT);
