@@ -164,13 +164,29 @@ record DevCluster(List<DevNode> nodes, int groups) {
    */
   static void requireUsable(List<String> flags) {
     for (String flag : flags) {
-      String key = flag.split("=", 2)[0].strip();
+      String key = keyOf(flag);
       if (OWNED.stream().anyMatch(setting -> setting.key().equals(key))) {
         throw new ConfigException(
             "--set: '" + key + "' is set by 'raftwood dev' and cannot be overridden");
       }
     }
     ConfigLoader.load(Optional.empty(), Map.of(), flags);
+  }
+
+  /** The settings in the nodes' files that {@code flags} do not name, as {@code key=value}. */
+  List<String> settingsMissingIn(List<String> flags) {
+    Set<String> named = flags.stream().map(DevCluster::keyOf).collect(Collectors.toSet());
+    return ConfigLoader.load(Optional.of(nodes.get(0).configFile()), Map.of(), List.of())
+        .settings()
+        .stream()
+        .filter(one -> !one.isDefault() && !OWNED.contains(one.setting()))
+        .filter(one -> !named.contains(one.setting().key()))
+        .map(one -> one.setting().key() + "=" + one.text())
+        .toList();
+  }
+
+  private static String keyOf(String flag) {
+    return flag.split("=", 2)[0].strip();
   }
 
   /** Whether any node was ever started; until then the shape may still change. */

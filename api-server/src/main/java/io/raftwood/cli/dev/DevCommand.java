@@ -268,6 +268,7 @@ public final class DevCommand implements Runnable {
     boolean kept = old.isPresent();
     DevProcesses.requireFreePorts(cluster.nodes(), () -> otherPorts(wanted, kept));
     discarded.ifPresent(DevCluster::delete);
+    old.ifPresent(this::warnOfDroppedSettings);
     redisPorts = DevRedisPorts.REDIS.choose(cluster, firstRedisPort, claims::tryClaim, err());
     cluster.write(
         context.environment(),
@@ -275,6 +276,18 @@ public final class DevCommand implements Runnable {
         redisPorts,
         DevRedisPorts.besides(redisPorts, cluster, firstSentinelPort, claims::tryClaim, err()));
     return cluster;
+  }
+
+  /** Such a start turns passwords off, or deletes the history. */
+  private void warnOfDroppedSettings(DevCluster old) {
+    List<String> dropped = old.settingsMissingIn(flags);
+    if (!dropped.isEmpty()) {
+      err()
+          .println(
+              "raftwood: warning: starting without the last start's --set "
+                  + String.join(" --set ", dropped)
+                  + "; unlike 'dev', 'dev start' keeps the settings");
+    }
   }
 
   /** Suggests free ports. A cluster that has data cannot change its ports. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code dev} says where a port is in use can be followed. */
+/** What {@code dev} chooses, remembers and advises before it launches a node. */
 class DevPortsTest {
   private static final Pattern ADVICE = Pattern.compile("--http-port (\\d+) --raft-port (\\d+)");
 
@@ -115,6 +115,20 @@ class DevPortsTest {
 
     prepare(10_030, 12_000, () -> {});
     assertThat(Files.readString(directory.resolve("10030/n1.yaml"))).contains("'12000'", "'12100'");
+  }
+
+  @Test
+  void aStartNamesTheSettingsThatItDrops() throws IOException {
+    Path home = Files.createDirectories(directory.resolve("10000/n1")).getParent();
+    DevCluster.plan(home, new DevCluster.Shape(1, 1, 10_000, 10_100))
+        .write(Map.of(), List.of("auth.enabled=true", "history.retention=1h"), Map.of(), Map.of());
+    assertThat(
+            DevCluster.open(home).orElseThrow().settingsMissingIn(List.of("auth.enabled =false")))
+        .containsExactly("history.retention=1h");
+
+    assertThat(prepare(10_000, 12_000, () -> {}))
+        .contains("warning", "--set auth.enabled=true", "--set history.retention=1h");
+    assertThat(prepare(10_000, 12_000, () -> {})).doesNotContain("warning");
   }
 
   /**
