@@ -135,7 +135,7 @@ public final class AdminCommand extends CommandGroup {
               + " disk: "
               + String.join(", ", endpoints)
               + "; the status is from a node that does. If a majority has lost its disks, see"
-              + " docs/operations/cluster.md, A majority is lost for good");
+              + " docs/operations/runbook.md, Lost majority");
       err.flush();
     }
   }

@@ -127,7 +127,7 @@ public record ClusterSummary(
             + " has no majority: of its voters "
             + String.join(", ", voters)
             + (up.isEmpty() ? " none is up" : " only " + survivors + " is up with its data")
-            + "; start the others with their disks, or, if those are lost, see docs/operations/cluster.md,"
-            + " A majority is lost for good");
+            + "; start the others with their disks, or, if those are lost, see"
+            + " docs/operations/runbook.md, Lost majority");
   }
 }
