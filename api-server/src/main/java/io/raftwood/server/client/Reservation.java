@@ -46,8 +46,8 @@ public final class Reservation {
     }
   }
 
-  /** Like {@link #add}, for the copy of a body of {@code length} bytes; a small one is free. */
-  public void addCopy(int length) {
+  /** Like {@link #add}, for the copy of a request of {@code length} bytes; a small one is free. */
+  public void addCopy(long length) {
     if (length > ByteBudget.SHORT_BYTES) {
       add(MemoryMeter.footprint(length));
     }

@@ -253,7 +253,7 @@ public final class RequestQueue {
     } else {
       Refusals.requireData(session.user(), call);
       OutputBufferAccount.requireCapacityFor(call, context.shared().replies());
-      session.memory().reserveCopy(call.request().bytes());
+      session.memory().work().addCopy(call.request().bytes());
       data.run(call);
     }
   }

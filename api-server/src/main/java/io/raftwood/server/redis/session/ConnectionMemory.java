@@ -38,7 +38,7 @@ public final class ConnectionMemory implements RequestMemory {
     return work;
   }
 
-  /** Reserves the copy that the log or a query makes of a request of so many bytes. */
+  /** Reserves so many bytes for copies of a transaction; small ones are free. */
   public void reserveCopy(long bytes) {
     if (bytes > ByteBudget.SHORT_BYTES) {
       work.add(bytes);

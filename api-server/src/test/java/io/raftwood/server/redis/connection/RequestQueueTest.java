@@ -253,6 +253,18 @@ class RequestQueueTest {
     }
   }
 
+  /** G1 gives the encoded command a whole region. */
+  @Test
+  void theCopyOfAWaitingRequestCountsWithItsHeapSize() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RequestQueue queue = queue(http, (command, sent) -> new CompletableFuture<>(), session(http));
+      List<Bytes> set = request("SET", "k", "v".repeat(530_000)).arguments();
+      queue.add(new Request(set, Optional.empty(), 530_200, 0), 0);
+      queue.run();
+      assertThat(http.shared().budget().account().used()).isEqualTo(1 << 20);
+    }
+  }
+
   private void runUntilIdle(RequestQueue queue) {
     while (!queue.isIdle()) {
       turn(queue);
