@@ -137,6 +137,11 @@ public final class ByteBudget {
     return account().used() > account().overdraft();
   }
 
+  /** Whether {@code bytes} more would use over half of that allowance. */
+  public boolean isNearlyOverdrawnBy(long bytes) {
+    return account().used() + bytes > (account().limit + account().overdraft()) / 2;
+  }
+
   /** Whether {@link #tryAcquireLarge} would succeed now. */
   public boolean hasCapacity(long bytes) {
     long now = used.get();

@@ -80,11 +80,29 @@ class RedisPortTest {
         RespClient other = server.connect()) {
       int held = 30_000_000;
       assertThat(lazy.ask("SET", "k", "v".repeat(held))).isEqualTo("+OK\r\n");
-      ByteBudget account = server.http.shared().budget().account();
+      lazy.send("GET k\r\n");
+      ByteBudget replies = server.http.shared().replies();
+      Await.until(Duration.ofSeconds(60), () -> "held", () -> replies.used() > held / 2);
+      ByteBudget account = replies.account();
       account.acquire(2 * account.limit());
       assertThat(other.ask("SET", "long", "v".repeat(100_000))).startsWith("-TRYAGAIN ");
       assertThat(other.ask("SET", "short", "v")).isEqualTo("+OK\r\n");
-      assertThat(lazy.send("GET k\r\n").endInput().rest().length()).isLessThan(held);
+      assertThat(lazy.endInput().rest().length()).isLessThan(held);
+    }
+  }
+
+  @Test
+  void aReadWhoseReplyWouldOverdrawTheMemoryIsRefusedInsteadOfCutOff() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      assertThat(client.ask("SET", "modest", "v".repeat(100_000))).isEqualTo("+OK\r\n");
+      assertThat(client.ask("SET", "k", "v".repeat(30_000_000))).isEqualTo("+OK\r\n");
+      ByteBudget account = server.http.shared().budget().account();
+      account.acquire(account.limit());
+      assertThat(client.ask("GET", "modest")).startsWith("$100000");
+      account.acquire(account.limit() / 8 - 1_000_000);
+      assertThat(client.ask("GET", "k")).startsWith("-TRYAGAIN ");
+      assertThat(client.ask("GET", "absent")).isEqualTo("$-1\r\n");
     }
   }
 

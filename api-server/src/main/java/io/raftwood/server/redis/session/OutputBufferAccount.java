@@ -43,7 +43,10 @@ public final class OutputBufferAccount {
 
   /** Returns the {@code reply} of a read if it fits into the budget, otherwise an error. */
   public static RedisReply admitted(RedisReply reply, ByteBudget replies) {
-    return hasCapacity(length(reply), replies) ? reply : OVER_BUDGET;
+    long bytes = length(reply);
+    // A sole reply always has capacity, but an overdraft would close its connection halfway.
+    boolean endangered = bytes > FREE_BYTES && replies.isNearlyOverdrawnBy(bytes);
+    return hasCapacity(bytes, replies) && !endangered ? reply : OVER_BUDGET;
   }
 
   /** Rejects a request before execution if a reply of {@code bytes} would not fit. */
