@@ -187,6 +187,18 @@ class TransactionsTest {
     assertThat(client.reply()).isEqualTo("*" + calls + "\r\n" + OK.repeat(calls));
   }
 
+  @Test
+  void theCopiesOfAReadOnlyTransactionDoNotCountAgainstItsReply() throws IOException {
+    int calls = 10_000;
+    assertThat(client.ask("SET", "k", "v".repeat(30_000_000))).isEqualTo(OK);
+    ByteBudget account = server.http.shared().budget().account();
+    account.acquire(account.limit() - MemoryPlan.CLIENT_MEMORY.bytes(512 << 20) / 10);
+    String get = RespClient.request("GET", "k".repeat(303));
+    client.send("MULTI\r\n" + get.repeat(calls - 1) + "GET k\r\nEXEC\r\n");
+    client.bytes(OK.length() + calls * QUEUED.length());
+    assertThat(client.bytes(6)).isEqualTo("*" + calls);
+  }
+
   private static void assertMemoryIsFree(TestRedis server) {
     Await.until(
         Duration.ofSeconds(60),

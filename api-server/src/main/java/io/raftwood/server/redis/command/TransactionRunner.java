@@ -29,14 +29,17 @@ public record TransactionRunner(
             options -> session.tracking().store(store).execute(calls, options))
         .thenApply(
             done -> {
-              RedisReply reply =
-                  calls.writes()
-                      ? done.value()
-                      : OutputBufferAccount.admitted(done.value(), shared.replies());
+              RedisReply reply = calls.writes() ? done.value() : admitted(session, done.value());
               if (reply instanceof RedisReply.Error error) {
                 throw new RedisSyntaxException(error);
               }
               return reply;
             });
+  }
+
+  /** The copies of the calls are garbage by now, and must not count against their own reply. */
+  private RedisReply admitted(Session session, RedisReply reply) {
+    session.memory().work().release();
+    return OutputBufferAccount.admitted(reply, shared.replies());
   }
 }
