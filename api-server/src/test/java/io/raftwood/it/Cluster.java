@@ -181,7 +181,9 @@ interface Cluster extends AutoCloseable {
     try (HustdbClient client = client(i, timeout)) {
       HttpReply reply = client.request(method, target, new byte[0]);
       if (reply.status() != 200) {
-        throw new IOException(target + " answered " + reply.status() + " " + reply.text());
+        String error = reply.header("Error").orElse("");
+        throw new IOException(
+            "%s answered %d %s %s".formatted(target, reply.status(), error, reply.text()));
       }
       return reply.text();
     }

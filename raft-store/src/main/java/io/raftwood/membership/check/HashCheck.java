@@ -6,12 +6,14 @@ import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,12 +164,25 @@ public final class HashCheck {
   }
 
   private CompletableFuture<StateHashRequest> barrier(String group, JobProgress progress) {
-    long id = ids.getAsLong();
     Deadline deadline =
         progress.isOpenEnded() ? Deadline.after(BARRIER_TIMEOUT) : progress.nextDeadline();
+    return barrier(group, deadline, 1);
+  }
+
+  /** A leader change leaves a barrier's outcome unknown. It changes no data, so another is safe. */
+  private CompletableFuture<StateHashRequest> barrier(
+      String group, Deadline deadline, int attempt) {
+    long id = ids.getAsLong();
     return barriers
         .barrier(group, id, deadline)
-        .thenApply(index -> new StateHashRequest(group, id, index));
+        .thenApply(index -> new StateHashRequest(group, id, index))
+        .exceptionallyCompose(
+            failure ->
+                Futures.cause(failure) instanceof OutcomeUnknownException
+                        && attempt < BARRIERS_MAX
+                        && !deadline.passed()
+                    ? barrier(group, deadline, attempt + 1)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<GroupCheck> hashes(

@@ -19,6 +19,7 @@ import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ class HashCheckTest {
   private final Map<NodeAddress, Map<String, FakeReplica>> nodes = new HashMap<>();
   private final Map<NodeAddress, Integer> skips = new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong();
+  private final AtomicLong lostBarriers = new AtomicLong();
   private final List<String> turnedOff = new ArrayList<>();
   private final HashCheck check =
       new HashCheck(
@@ -137,6 +139,30 @@ class HashCheckTest {
     assertThatThrownBy(
             () -> without.check(JobProgress.until(Deadline.after(Duration.ofSeconds(1)))).join())
         .hasCauseInstanceOf(GroupUnavailableException.class);
+  }
+
+  @Test
+  void aBarrierThatIsLostWithItsLeaderIsFollowedByAnother() throws Exception {
+    lostBarriers.set(2);
+    assertThat(run()).hasSize(2).allMatch(GroupCheck::equal);
+    assertThat(ids.get()).isEqualTo(4);
+  }
+
+  @Test
+  void aGroupThatLosesEveryBarrierFailsTheCheck() {
+    lostBarriers.set(1000);
+    JobProgress progress = JobProgress.until(Deadline.after(Duration.ofDays(1)));
+    assertThatThrownBy(() -> firstOfMeta(progress))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(ids.get()).isEqualTo(3);
+  }
+
+  @Test
+  void noBarrierFollowsOneThatTimedOut() {
+    lostBarriers.set(1);
+    assertThatThrownBy(() -> firstOfMeta(JobProgress.until(Deadline.after(Duration.ZERO))))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(ids.get()).isEqualTo(1);
   }
 
   @Test
@@ -264,6 +290,9 @@ class HashCheckTest {
 
   /** Every replica takes the barrier, but those that are behind or skip it. */
   private CompletableFuture<Long> barrier(String group, long id, Deadline deadline) {
+    if (lostBarriers.getAndDecrement() > 0) {
+      return CompletableFuture.failedFuture(new OutcomeUnknownException("the leader stepped down"));
+    }
     nodes.forEach(
         (address, replicas) -> {
           FakeReplica replica = replicas.get(group);
