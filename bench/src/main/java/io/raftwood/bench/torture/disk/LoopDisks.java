@@ -4,6 +4,7 @@ import io.raftwood.bench.torture.machine.SystemCommand;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,10 @@ final class LoopDisks implements Disks {
       for (Path filler : fillers) {
         Files.delete(filler);
       }
+    }
+    // Otherwise the next power cut brings the fillers back.
+    try (FileChannel directory = FileChannel.open(mountPoint(node))) {
+      directory.force(true);
     }
   }
 

@@ -55,6 +55,23 @@ class DiskLayerIT {
     }
   }
 
+  @Test
+  void aPowerCutDoesNotFillAFreedDiskAgain() throws IOException {
+    try (Disks disks = DiskLayer.open(DiskLayer.Choice.AUTO, true, 1, base)) {
+      Assumptions.assumeTrue(disks.limitation().isEmpty(), disks.description());
+      Path directory = disks.directory(0);
+      disks.fill(0);
+      // As any sync of a node does, this commits the journal with the fillers in it.
+      try (FileChannel channel = FileChannel.open(directory)) {
+        channel.force(true);
+      }
+      disks.free(0);
+      disks.cut(List.of(0), List.of());
+      disks.restore(List.of(0));
+      assertThat(directory).isDirectoryNotContaining("glob:**/filler-*");
+    }
+  }
+
   private static void write(Path file, boolean synced) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
