@@ -42,6 +42,11 @@ public final class GapCursor implements StorageCursor {
     /** How many tombstones its cursors have passed since it was last asked. */
     long tombstonesPassed();
 
+    /** Whether its last cursor has read so much from files that no later one should. */
+    default boolean hasReadMuch() {
+      return false;
+    }
+
     void found(KeyRange gap, long tombstones);
 
     void close();
@@ -124,7 +129,8 @@ public final class GapCursor implements StorageCursor {
     }
     Optional<Bytes> previous = key;
     key = there ? Optional.of(segment.key()) : Optional.empty();
-    if (passed >= TOMBSTONES_MIN) {
+    boolean allEmpty = !there && previous.isEmpty();
+    if (passed >= TOMBSTONES_MIN || allEmpty && source.hasReadMuch()) {
       source.found(
           start
               .map(least -> new KeyRange(least, key.or(range::to)))

@@ -5,9 +5,9 @@ import io.raftwood.storage.RangeSet.Range;
 import java.util.Optional;
 
 /**
- * The key ranges of one store in which scans have found tombstones but no rows, so that later scans
- * can seek past them. They are local to a replica, may be forgotten at any time, and change nothing
- * but what a scan costs. Thread-safe.
+ * The key ranges of one store that scans have found empty at some cost, mostly that of tombstones,
+ * so that later scans can seek past them. They are local to a replica, may be forgotten at any
+ * time, and change nothing but what a scan costs. Thread-safe.
  *
  * <p>A scan sees the past, and a row may have been written since. So a range is first only
  * <em>watched</em>: from then on every put takes its key out of it. What is left becomes a gap when

@@ -21,6 +21,12 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
   /** So few tombstones between two rows are not counted: a compaction would gain little. */
   private static final int HARMLESS_TOMBSTONES = 2;
 
+  /**
+   * A seek reads the block behind an empty range, and a block holds a whole value, of up to 32 MiB.
+   * LZ4 leaves at least twice this of the largest.
+   */
+  private static final long MUCH_BYTES = 64 << 10;
+
   /** A cursor over what RocksDB has now. */
   StorageCursor ofPresent(KeyRange range, boolean backward) {
     return DiskReads.scoped(new GapCursor(new Source(range, gaps.stamp(), null), range, backward));
@@ -41,6 +47,7 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
     private final KeyRange whole;
     private final Gaps.Stamp stamp;
     private long wasted;
+    private long bytesReadBefore;
 
     /** Null while one iterator, which has a moment of its own, is enough. */
     private Moment moment;
@@ -81,6 +88,7 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
     public StorageCursor open(KeyRange range, boolean backward) {
       // Makes this thread count, from here on.
       Scans.this.tombstonesPassed();
+      bytesReadBefore = ThreadCounters.current(db).blockBytesRead();
       return new RocksDbCursor(db, moment == null ? reading : moment.options(), range, backward);
     }
 
@@ -89,6 +97,11 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
       long passed = Scans.this.tombstonesPassed();
       wasted += Math.max(0, passed - HARMLESS_TOMBSTONES);
       return passed;
+    }
+
+    @Override
+    public boolean hasReadMuch() {
+      return ThreadCounters.current(db).blockBytesRead() - bytesReadBefore >= MUCH_BYTES;
     }
 
     @Override

@@ -49,6 +49,11 @@ final class ThreadCounters {
     }
   }
 
+  /** The bytes of all blocks that this thread has read from files, as they are stored. */
+  long blockBytesRead() {
+    return context.getBlockReadByte();
+  }
+
   /** The blocks and blobs that were read from files since the last call. */
   int takeFileReads() {
     long before = fileReads;

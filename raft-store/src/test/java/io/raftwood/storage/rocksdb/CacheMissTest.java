@@ -8,6 +8,7 @@ import io.raftwood.fixtures.Seeds;
 import io.raftwood.storage.CacheMissException;
 import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
@@ -86,6 +87,35 @@ class CacheMissTest {
       }
     }
     assertThat(misses).isBetween(trials / 50, trials - trials / 50);
+  }
+
+  /** Housekeepers scan their key spaces at every tick, and a block holds a whole value. */
+  @Test
+  void anEmptyRangeBeforeAValueThatIsTooLargeForTheCacheIsReadOnce() {
+    try (Tablet large = store.open("large")) {
+      byte[] value = new byte[4 * MIB];
+      random.nextBytes(value);
+      StorageBatch batch = large.newBatch();
+      batch.put(Bytes.of(Keyspace.OBJECT.tag()), Bytes.wrap(value));
+      large.commit(batch);
+      large.flush();
+
+      long before = DiskReads.ofThread();
+      assertThat(hasExpiry(large)).isFalse();
+      assertThat(DiskReads.ofThread()).isGreaterThan(before);
+      assertThat(DiskReads.limited(0, () -> hasExpiry(large))).isFalse();
+
+      batch = large.newBatch();
+      batch.put(Bytes.of(Keyspace.EXPIRY.tag(), 1), Bytes.EMPTY);
+      large.commit(batch);
+      assertThat(hasExpiry(large)).isTrue();
+    }
+  }
+
+  private static boolean hasExpiry(StorageView view) {
+    try (StorageCursor cursor = view.scan(Keyspace.EXPIRY.range())) {
+      return cursor.next();
+    }
   }
 
   @Test
