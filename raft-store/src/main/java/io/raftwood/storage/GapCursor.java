@@ -42,7 +42,7 @@ public final class GapCursor implements StorageCursor {
     /** How many tombstones its cursors have passed since it was last asked. */
     long tombstonesPassed();
 
-    /** Whether its last cursor has read so much from files that no later one should. */
+    /** Whether its cursors have read so much from files that no later one should. */
     default boolean hasReadMuch() {
       return false;
     }
@@ -104,11 +104,17 @@ public final class GapCursor implements StorageCursor {
 
   @Override
   public boolean next() {
-    return !ended && arrive(segment().next(), Optional.empty());
+    if (ended) {
+      return false;
+    }
+    // After a move that throws, the segment has no more rows, which must not be taken for a gap.
+    ended = true;
+    return arrive(segment().next(), Optional.empty());
   }
 
   @Override
   public boolean skipTo(Bytes least) {
+    ended = true;
     if (rest.isEmpty() || least.compareTo(rest.get().from()) < 0) {
       return arrive(segment.skipTo(least), Optional.of(least));
     }
@@ -135,7 +141,7 @@ public final class GapCursor implements StorageCursor {
           start
               .map(least -> new KeyRange(least, key.or(range::to)))
               .orElseGet(() -> backward ? between(key, previous) : between(previous, key)),
-          passed);
+          passed >= TOMBSTONES_MIN ? passed : RangeSet.FRAGILE);
     }
     passed = 0;
     ended = !there;

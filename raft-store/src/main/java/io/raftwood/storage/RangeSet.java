@@ -14,6 +14,9 @@ import java.util.TreeMap;
  * Not thread-safe.
  */
 final class RangeSet {
+  /** The weight of a range that is dropped instead of split: each piece would cost a seek. */
+  static final long FRAGILE = -1;
+
   private static final int BYTES_MAX = 128 << 10;
   private static final int RANGE_OVERHEAD = 160;
 
@@ -65,6 +68,9 @@ final class RangeSet {
     if (floor != null && key.compareTo(floor.getValue().to()) < 0) {
       Range old = floor.getValue();
       drop(old);
+      if (old.weight() == FRAGILE) {
+        return;
+      }
       put(new Range(old.from(), Gaps.atOrBefore(key), old.since(), old.weight() / 2));
       put(
           new Range(

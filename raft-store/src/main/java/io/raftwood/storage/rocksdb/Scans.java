@@ -47,7 +47,7 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
     private final KeyRange whole;
     private final Gaps.Stamp stamp;
     private long wasted;
-    private long bytesReadBefore;
+    private final long bytesReadBefore = ThreadCounters.current(db).blockBytesRead();
 
     /** Null while one iterator, which has a moment of its own, is enough. */
     private Moment moment;
@@ -88,7 +88,6 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
     public StorageCursor open(KeyRange range, boolean backward) {
       // Makes this thread count, from here on.
       Scans.this.tombstonesPassed();
-      bytesReadBefore = ThreadCounters.current(db).blockBytesRead();
       return new RocksDbCursor(db, moment == null ? reading : moment.options(), range, backward);
     }
 

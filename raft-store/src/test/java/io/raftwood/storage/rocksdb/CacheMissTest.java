@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,30 +93,80 @@ class CacheMissTest {
   /** Housekeepers scan their key spaces at every tick, and a block holds a whole value. */
   @Test
   void anEmptyRangeBeforeAValueThatIsTooLargeForTheCacheIsReadOnce() {
-    try (Tablet large = store.open("large")) {
-      byte[] value = new byte[4 * MIB];
-      random.nextBytes(value);
-      StorageBatch batch = large.newBatch();
-      batch.put(Bytes.of(Keyspace.OBJECT.tag()), Bytes.wrap(value));
-      large.commit(batch);
-      large.flush();
+    try (Tablet large = withLargeValue()) {
+      assertEmptyAndReadOnce(large);
 
-      long before = DiskReads.ofThread();
-      assertThat(hasExpiry(large)).isFalse();
-      assertThat(DiskReads.ofThread()).isGreaterThan(before);
-      assertThat(DiskReads.limited(0, () -> hasExpiry(large))).isFalse();
+      commit(large, batch -> batch.put(expiry(1), Bytes.EMPTY));
+      assertThat(expiries(large)).isEqualTo(1);
 
-      batch = large.newBatch();
-      batch.put(Bytes.of(Keyspace.EXPIRY.tag(), 1), Bytes.EMPTY);
-      large.commit(batch);
-      assertThat(hasExpiry(large)).isTrue();
+      commit(large, batch -> batch.delete(expiry(1)));
+      assertEmptyAndReadOnce(large);
     }
   }
 
-  private static boolean hasExpiry(StorageView view) {
-    try (StorageCursor cursor = view.scan(Keyspace.EXPIRY.range())) {
-      return cursor.next();
+  @Test
+  void rowsThatArePutIntoSuchARangeDoNotCostASeekEach() {
+    try (Tablet large = withLargeValue()) {
+      assertEmptyAndReadOnce(large);
+      for (int i = 0; i < 100; i++) {
+        Bytes key = expiry(i);
+        commit(large, batch -> batch.put(key, Bytes.EMPTY));
+      }
+
+      long before = DiskReads.ofThread();
+      assertThat(expiries(large)).isEqualTo(100);
+      assertThat(DiskReads.ofThread() - before).isLessThan(10);
     }
+  }
+
+  @Test
+  void aCursorThatHasFailedDoesNotTakeItsRangeForEmpty() {
+    try (Tablet large = withLargeValue()) {
+      try (StorageCursor cursor = large.scan(Keyspace.OBJECT.range())) {
+        assertThatThrownBy(() -> DiskReads.limited(0, cursor::next))
+            .isInstanceOf(CacheMissException.class);
+        assertThat(cursor.next()).isFalse();
+      }
+      try (StorageCursor cursor = large.scan(Keyspace.OBJECT.range())) {
+        assertThat(cursor.next()).isTrue();
+      }
+    }
+  }
+
+  private Tablet withLargeValue() {
+    byte[] value = new byte[4 * MIB];
+    random.nextBytes(value);
+    Tablet large = store.open("large");
+    commit(large, batch -> batch.put(Bytes.of(Keyspace.OBJECT.tag()), Bytes.wrap(value)));
+    large.flush();
+    return large;
+  }
+
+  private static void commit(Tablet to, Consumer<StorageBatch> changes) {
+    StorageBatch batch = to.newBatch();
+    changes.accept(batch);
+    to.commit(batch);
+  }
+
+  private static void assertEmptyAndReadOnce(StorageView view) {
+    long before = DiskReads.ofThread();
+    assertThat(expiries(view)).isZero();
+    assertThat(DiskReads.ofThread()).isGreaterThan(before);
+    assertThat(DiskReads.limited(0, () -> expiries(view))).isZero();
+  }
+
+  private static Bytes expiry(int time) {
+    return Bytes.of(Keyspace.EXPIRY.tag(), time);
+  }
+
+  private static int expiries(StorageView view) {
+    int count = 0;
+    try (StorageCursor cursor = view.scan(Keyspace.EXPIRY.range())) {
+      while (cursor.next()) {
+        count++;
+      }
+    }
+    return count;
   }
 
   @Test
