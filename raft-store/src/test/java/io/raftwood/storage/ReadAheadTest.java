@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadAheadTest {
   private final DiskReads disk = new DiskReads(1);
@@ -111,8 +110,8 @@ class ReadAheadTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 400})
-  void endlessDryRunsAreBoundedSinglyAndTogether(int runs) {
+  @CsvSource({"1, 2", "1000, 14", "50000, 256"})
+  void endlessDryRunsAreBoundedSinglyAndTogether(int runs, long mibMax) {
     AtomicLong work = new AtomicLong();
     StorageView base =
         new StorageView() {
@@ -145,8 +144,7 @@ class ReadAheadTest {
               }
             })
         .expectIn(new ApplyContext(new OverlayBatch(base), 0, 0));
-    base.get(key(0));
-    assertThat(work.get())
-        .isBetween(1L, Math.min(runs * DryRun.WORK_MAX, WorkAccount.COMMAND_MAX / 4));
+    IntStream.rangeClosed(0, runs / ReadAhead.PROBES_PER_MISS).forEach(i -> base.get(key(i)));
+    assertThat(work.get()).isBetween(1L, mibMax << 20);
   }
 }

@@ -10,7 +10,6 @@ import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
 @FunctionalInterface
 public interface DryRun {
   DryRun NONE = scratch -> Stream.empty();
-
-  /** The work limit of one dry run. */
-  long WORK_MAX = 2 << 20;
 
   /** Returns the dry runs that follow, side by side, each on a batch of its own. */
   Stream<DryRun> run(ApplyContext scratch);
@@ -74,20 +70,15 @@ public interface DryRun {
 
   /** Says that apply is about to do this in {@code group}, which has the entry's own batch. */
   default void expectIn(ApplyContext group) {
-    // Bounds all together: the real commands may be refused long before their last part.
-    group
-        .batch()
-        .readAhead()
-        .ifPresent(
-            ahead -> ahead.expect(probe(group, new AtomicLong(WorkAccount.COMMAND_MAX / 4))));
+    group.batch().readAhead().ifPresent(ahead -> ahead.expect(probe(group, new DryRunBudget())));
   }
 
-  private ReadAhead.Probe probe(ApplyContext real, AtomicLong workLeft) {
+  private ReadAhead.Probe probe(ApplyContext real, DryRunBudget budget) {
     return committed -> {
-      if (workLeft.get() <= 0) {
+      if (budget.isSpent()) {
         return Stream.empty();
       }
-      WorkAccount account = WorkAccount.of(WORK_MAX);
+      WorkAccount account = budget.nextAccount();
       ApplyContext scratch =
           new ApplyContext(
               MeteredBatch.ofCommand(new OverlayBatch(committed), account),
@@ -98,9 +89,9 @@ public interface DryRun {
               new EntryBudget(),
               real.ownership());
       try {
-        return run(scratch).map(next -> next.probe(real, workLeft));
+        return run(scratch).map(next -> next.probe(real, budget));
       } finally {
-        workLeft.addAndGet(-Math.min(WORK_MAX, account.spent()));
+        budget.charge(account);
       }
     };
   }
