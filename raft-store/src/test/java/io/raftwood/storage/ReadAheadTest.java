@@ -11,6 +11,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.MeteredBatch;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -113,28 +114,7 @@ class ReadAheadTest {
   @CsvSource({"1, 2", "1000, 14", "50000, 256"})
   void endlessDryRunsAreBoundedSinglyAndTogether(int runs, long mibMax) {
     AtomicLong work = new AtomicLong();
-    StorageView base =
-        new StorageView() {
-          @Override
-          public Optional<Bytes> get(Bytes key) {
-            return ahead.get(key);
-          }
-
-          @Override
-          public Optional<ReadAhead> readAhead() {
-            return Optional.of(ahead);
-          }
-
-          @Override
-          public StorageCursor scan(KeyRange range) {
-            return tablet.scan(range);
-          }
-
-          @Override
-          public StorageCursor scanBackward(KeyRange range) {
-            return tablet.scanBackward(range);
-          }
-        };
+    StorageView base = applyView();
     DryRun.each(
             Collections.nCopies(runs, 1024),
             (scratch, steps) -> {
@@ -146,5 +126,43 @@ class ReadAheadTest {
         .expectIn(new ApplyContext(new OverlayBatch(base), 0, 0));
     IntStream.rangeClosed(0, runs / ReadAhead.PROBES_PER_MISS).forEach(i -> base.get(key(i)));
     assertThat(work.get()).isBetween(1L, mibMax << 20);
+  }
+
+  @Test
+  void aFirstPartThatExceedsItsLimitLetsTheOthersRun() {
+    StorageView base = applyView();
+    DryRun.firstThenEach(
+            List.of(0, 1, 2),
+            (scratch, part) -> {
+              scratch.batch().get(key(part));
+              ((MeteredBatch) scratch.batch()).account().steps(WorkAccount.COMMAND_MAX);
+            })
+        .expectIn(new ApplyContext(new OverlayBatch(base), 0, 0));
+    base.get(key(0));
+    assertThat(cached).hasSize(3);
+  }
+
+  private StorageView applyView() {
+    return new StorageView() {
+      @Override
+      public Optional<Bytes> get(Bytes key) {
+        return ahead.get(key);
+      }
+
+      @Override
+      public Optional<ReadAhead> readAhead() {
+        return Optional.of(ahead);
+      }
+
+      @Override
+      public StorageCursor scan(KeyRange range) {
+        return tablet.scan(range);
+      }
+
+      @Override
+      public StorageCursor scanBackward(KeyRange range) {
+        return tablet.scanBackward(range);
+      }
+    };
   }
 }

@@ -43,7 +43,11 @@ public interface DryRun {
   /** Like {@link #each}, but the first part goes ahead, for the rows that all of them need. */
   static <T> DryRun firstThenEach(List<T> parts, BiConsumer<ApplyContext, T> command) {
     return scratch -> {
-      command.accept(scratch, parts.get(0));
+      try {
+        command.accept(scratch, parts.get(0));
+      } catch (WorkAccount.ExceededException | MemoryMeter.ExhaustedException e) {
+        // The other parts have limits of their own.
+      }
       return each(parts.subList(1, parts.size()), command).run(scratch);
     };
   }

@@ -3,7 +3,7 @@ package io.raftwood.raft.machine;
 import io.raftwood.raft.WorkAccount;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The work that the dry runs of one entry may do. Thread-safe. */
+/** The work that the dry runs of one entry, or of one database's purge, may do. Thread-safe. */
 final class DryRunBudget {
   private static final long LONG_RUN_MAX = 2 << 20;
 
