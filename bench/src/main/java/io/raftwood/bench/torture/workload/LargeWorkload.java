@@ -1,6 +1,9 @@
 package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.history.Action;
+import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +16,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.CRC32C;
 
 /**
  * The large-value workload: eight clients write values of up to the limit of 32 MiB, each to its
- * own key. Every value read must be intact and current.
+ * own key. Every value read must be intact, and the history linearizable.
  */
 public final class LargeWorkload implements Workload {
   private static final int CLIENTS = 8;
@@ -33,7 +37,7 @@ public final class LargeWorkload implements Workload {
   private final AtomicInteger done = new AtomicInteger();
   private final AtomicInteger refused = new AtomicInteger();
   private final Queue<String> unknown = new ConcurrentLinkedQueue<>();
-  private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
+  private final HistoryRecorder recorder = new HistoryRecorder();
   private final Queue<Writer> writers = new ConcurrentLinkedQueue<>();
 
   @Override
@@ -69,8 +73,9 @@ public final class LargeWorkload implements Workload {
   public List<CheckResult> check() {
     String name = "large: values complete and current";
     String puts = done + " written, " + refused + " refused, " + unknown.size() + " unknown";
-    if (!wrong.isEmpty()) {
-      return List.of(CheckResult.failed(name, puts + "; " + wrong));
+    CheckResult history = Linearizability.check(name, recorder);
+    if (!history.green()) {
+      return List.of(history);
     }
     return List.of(
         done.get() == 0 ? CheckResult.unknown(name, puts) : CheckResult.passed(name, puts));
@@ -79,7 +84,7 @@ public final class LargeWorkload implements Workload {
   @Override
   public void keep(Path directory) throws IOException {
     Files.write(directory.resolve("large-unknown.txt"), unknown);
-    Files.write(directory.resolve("large-wrong.txt"), wrong);
+    recorder.writeTo(directory.resolve("large.jsonl"));
   }
 
   private WorkloadClient session(Endpoints endpoints, int number) {
@@ -88,16 +93,26 @@ public final class LargeWorkload implements Workload {
     return patient.session(name(), number);
   }
 
-  /** One client. Its key holds what was acknowledged last, or something that was tried since. */
+  /** What the history has in place of a value. */
+  private static String fingerprint(byte[] value) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(value);
+    String head =
+        new String(
+            value, 0, Math.min(value.length, 1 << SMALLEST_POWER), StandardCharsets.ISO_8859_1);
+    return "%s: %d bytes, CRC %08x".formatted(head, value.length, checksum.getValue());
+  }
+
   private final class Writer implements Client {
     private final WorkloadClient session;
     private final int number;
+    private final RecordOperations calls;
     private int written;
-    private int acknowledged;
 
     Writer(WorkloadClient session, int number) {
       this.session = session;
       this.number = number;
+      this.calls = new RecordOperations(recorder, number);
     }
 
     String key() {
@@ -109,18 +124,20 @@ public final class LargeWorkload implements Workload {
       if (written > 0 && session.random().nextInt(3) == 0) {
         return read(session, session.anyNode());
       }
-      int next = written + 1;
-      String value = value(next, size());
-      written = next;
-      String target = "/put?key=" + key();
-      KvResponse response = session.write(session.anyNode(), target, value, Optional.empty());
+      written++;
+      String value = value(written, size());
+      KvResponse response =
+          calls.call(
+              key(),
+              new Action.Put(fingerprint(value.getBytes(StandardCharsets.ISO_8859_1)), 0),
+              () -> session.write(session.anyNode(), "/put?key=" + key(), value, Optional.empty()),
+              Optional.empty());
       if (response.meaning() == KvResponse.Meaning.OK) {
-        acknowledged = next;
         done.incrementAndGet();
       } else if (response.meaning() == KvResponse.Meaning.FAILED) {
         refused.incrementAndGet();
       } else {
-        unknown.add(key() + " " + next + ": " + response.detail());
+        unknown.add(key() + " " + written + ": " + response.detail());
       }
       return response.meaning() == KvResponse.Meaning.OK;
     }
@@ -135,22 +152,16 @@ public final class LargeWorkload implements Workload {
 
     /** Reads the value; false if the response is not definite. */
     boolean read(WorkloadClient reader, int node) {
+      HistoryRecorder.Invocation call = recorder.invoke(number, key(), new Action.Get());
       KvResponse response = reader.read(node, "/get?consistency=linearizable&key=" + key());
-      if (response.meaning() == KvResponse.Meaning.ABSENT) {
-        if (acknowledged > 0) {
-          wrong.add(key() + " is missing on n" + (node + 1));
-        }
-        return true;
-      }
-      if (response.meaning() != KvResponse.Meaning.OK) {
-        return false;
-      }
-      String value = new String(response.value(), StandardCharsets.ISO_8859_1);
-      int found = Integer.parseInt(value.substring(0, value.indexOf(' ')));
-      if (found < acknowledged || found > written || !value.equals(value(found, value.length()))) {
-        wrong.add(key() + " has " + found + " on n" + (node + 1) + ", not " + acknowledged);
-      }
-      return true;
+      OperationOutcome outcome =
+          switch (response.meaning()) {
+            case OK -> OperationOutcome.read(response.version(), fingerprint(response.value()));
+            case ABSENT -> new OperationOutcome.Absent();
+            default -> new OperationOutcome.Failed();
+          };
+      call.complete(outcome);
+      return outcome.definite();
     }
 
     /** A deterministic value that identifies its write. */
