@@ -148,6 +148,18 @@
       </dependency>
       <dependency>
         <groupId>io.raftwood</groupId>
+        <artifactId>raft-store-redis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
+        <artifactId>raft-store-redis</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
         <artifactId>dt-raft</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -155,6 +167,30 @@
         <groupId>io.raftwood</groupId>
         <artifactId>bench</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
+        <artifactId>api-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
+        <artifactId>api-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
+        <artifactId>api-server-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
+        <artifactId>api-server-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
 
       <dependency>

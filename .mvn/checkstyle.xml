@@ -32,7 +32,7 @@
   <!-- bench and api-server have a command line, which prints. -->
   <module name="SuppressionSingleFilter">
     <property name="id" value="noPrinting"/>
-    <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\](bench|api-server)[/\\]src[/\\]main[/\\]"/>
+    <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\](bench|server|cli)[/\\]src[/\\]main[/\\]"/>
   </module>
 
   <module name="SuppressionSingleFilter">

@@ -31,6 +31,17 @@
       <artifactId>raft-store</artifactId>
       <type>test-jar</type>
     </dependency>
+    <!-- The tests of splits and read-ahead run every kind of data in one group. -->
+    <dependency>
+      <groupId>io.raftwood</groupId>
+      <artifactId>raft-store-redis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.raftwood</groupId>
+      <artifactId>raft-store-redis</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <profiles>

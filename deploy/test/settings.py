@@ -5,7 +5,7 @@ from pathlib import Path
 
 REPO = Path(__file__).resolve().parents[2]
 MANUAL = (REPO / "docs/operations/configuration.md").read_text()
-SOURCE = (REPO / "api-server/src/main/java/io/raftwood/server/config/VariableNames.java").read_text()
+SOURCE = (REPO / "api-server/server/src/main/java/io/raftwood/server/config/VariableNames.java").read_text()
 
 VARIABLE_BY_KEY = dict(re.findall(r"^\| `(\S+)` \| `(RAFTWOOD_\w+)`", MANUAL, re.M))
 KNOWN = {"1.0.0": set(SOURCE.split('"""')[1].split())}

@@ -1,0 +1,16 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.fixtures.Checkout;
+import org.junit.jupiter.api.Test;
+
+class FormerBuildTest {
+  /** Otherwise CI would build two releases, one of them for nothing. */
+  @Test
+  void ciBuildsTheReleaseThatItUpgrades() {
+    assertThat(Checkout.path(".ci/run"))
+        .content()
+        .contains("former/build " + FormerBuild.upgradedInCi().commit);
+  }
+}
