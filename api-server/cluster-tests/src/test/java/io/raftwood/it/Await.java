@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Waits for conditions with deadlines. */
-final class Await {
+public final class Await {
   private static final long POLL_NANOS = 20_000_000;
 
   /** For machines that are busy with something else: each limit times this. */
@@ -14,7 +14,7 @@ final class Await {
   private Await() {}
 
   /** A condition that may fail to find out. */
-  interface Condition {
+  public interface Condition {
     /** Whether it holds; an exception counts as no. */
     boolean holds() throws Exception;
   }
@@ -25,7 +25,8 @@ final class Await {
    * @param diagnosis what to add to the failure
    * @throws AssertionError after {@code limit}, with the last exception as its cause
    */
-  static void until(String what, Duration limit, Condition condition, Supplier<String> diagnosis) {
+  public static void until(
+      String what, Duration limit, Condition condition, Supplier<String> diagnosis) {
     long deadline = System.nanoTime() + PATIENCE * limit.toNanos();
     Exception last = null;
     do {
@@ -42,12 +43,12 @@ final class Await {
   }
 
   /** Waits without a diagnosis. */
-  static void until(String what, Duration limit, Condition condition) {
+  public static void until(String what, Duration limit, Condition condition) {
     until(what, limit, condition, () -> "");
   }
 
   /** Lets {@code nanos} pass: the pace of a client, never a wait for something to happen. */
-  static void pause(long nanos) {
+  public static void pause(long nanos) {
     long deadline = System.nanoTime() + nanos;
     for (long left = nanos; left > 0; left = deadline - System.nanoTime()) {
       LockSupport.parkNanos(left);

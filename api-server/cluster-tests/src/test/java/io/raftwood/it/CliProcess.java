@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The program as a process of its own, talking to a cluster over HTTP. */
-final class CliProcess {
+public final class CliProcess {
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
   private final ServerProcess process;
@@ -29,9 +29,9 @@ final class CliProcess {
    * @param text what it printed, on either stream
    * @param seconds it took
    */
-  record Ending(int exitCode, String text, double seconds) {
+  public record Ending(int exitCode, String text, double seconds) {
     /** The text of a run that ended with 0; anything else is a failure. */
-    String ok() {
+    public String ok() {
       if (exitCode != 0) {
         throw new AssertionError("exit code " + exitCode + ": " + text);
       }
@@ -40,7 +40,7 @@ final class CliProcess {
   }
 
   /** Starts {@code raftwood args} against the cluster's nodes; output goes below {@code home}. */
-  static CliProcess start(Cluster cluster, Path home, String... args) throws IOException {
+  public static CliProcess start(Cluster cluster, Path home, String... args) throws IOException {
     Path out = Files.createTempFile(home, "cli", ".out");
     List<String> flags = List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, "-Xmx256m");
     Map<String, String> environment =
@@ -49,7 +49,7 @@ final class CliProcess {
   }
 
   /** Runs it to its end. */
-  static Ending run(Cluster cluster, Path home, String... args) throws Exception {
+  public static Ending run(Cluster cluster, Path home, String... args) throws Exception {
     long begin = System.nanoTime();
     CliProcess started = start(cluster, home, args);
     int exitCode = started.await();
@@ -57,7 +57,7 @@ final class CliProcess {
   }
 
   /** The HTTP addresses of all nodes. */
-  static String endpoints(Cluster cluster) {
+  public static String endpoints(Cluster cluster) {
     List<String> all = new ArrayList<>();
     for (int i = 0; i < cluster.size(); i++) {
       all.add("127.0.0.1:" + cluster.node(i).httpPort());
@@ -65,23 +65,23 @@ final class CliProcess {
     return String.join(",", all);
   }
 
-  ServerProcess process() {
+  public ServerProcess process() {
     return process;
   }
 
   /** Whether it runs. */
-  boolean running() {
+  public boolean running() {
     return process.running();
   }
 
   /** Kills it (SIGKILL) and waits. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.kill();
     await();
   }
 
   /** Sends SIGTERM and waits; the exit code. */
-  int terminate() throws InterruptedException {
+  public int terminate() throws InterruptedException {
     process.terminate();
     return await();
   }
@@ -96,7 +96,7 @@ final class CliProcess {
   }
 
   /** What it has printed. */
-  String text() throws IOException {
+  public String text() throws IOException {
     return Files.readString(out, StandardCharsets.UTF_8);
   }
 }

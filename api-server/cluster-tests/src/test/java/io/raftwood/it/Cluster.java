@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Reading methods may be called from any thread; those that act on one node, from one thread at
  * a time. Every wait has a deadline, and a failure carries the ends of all logs.
  */
-interface Cluster extends AutoCloseable {
+public interface Cluster extends AutoCloseable {
   /** How long a node may take to get ready, with all of them starting on a busy machine. */
   Duration READY_LIMIT = Duration.ofSeconds(120);
 

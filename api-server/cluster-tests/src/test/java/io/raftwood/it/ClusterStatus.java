@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What {@code GET /admin/status} said. */
-final class ClusterStatus {
+public final class ClusterStatus {
   private final JSONObject json;
 
   private ClusterStatus(JSONObject json) {
@@ -17,17 +17,17 @@ final class ClusterStatus {
   }
 
   /** Parses the answer. */
-  static ClusterStatus parse(String text) {
+  public static ClusterStatus parse(String text) {
     return new ClusterStatus(JSON.parseObject(text));
   }
 
   /** The cluster's id. */
-  String clusterId() {
+  public String clusterId() {
     return json.getJSONObject("cluster").getString("id");
   }
 
   /** The epoch of the node's cluster map; 0 while it has none. */
-  long epoch() {
+  public long epoch() {
     return json.containsKey("cluster") ? json.getJSONObject("cluster").getLongValue("epoch") : 0;
   }
 
@@ -51,7 +51,7 @@ final class ClusterStatus {
   }
 
   /** The replicas of {@code group}, as far as the node that was asked knows them. */
-  List<Replica> replicas(String group) {
+  public List<Replica> replicas(String group) {
     List<Replica> replicas = new ArrayList<>();
     JSONArray all = json.getJSONArray("replicas");
     for (int i = 0; i < all.size(); i++) {
@@ -64,12 +64,12 @@ final class ClusterStatus {
   }
 
   /** The replica of {@code group} on {@code node}. */
-  Optional<Replica> replica(String group, String node) {
+  public Optional<Replica> replica(String group, String node) {
     return replicas(group).stream().filter(replica -> replica.node().equals(node)).findFirst();
   }
 
   /** The name of the node whose replica leads {@code group}, the newest term counts. */
-  Optional<String> leader(String group) {
+  public Optional<String> leader(String group) {
     return replicas(group).stream()
         .filter(replica -> replica.role().equals("LEADER"))
         .max(Comparator.comparingLong(Replica::term))
@@ -77,7 +77,7 @@ final class ClusterStatus {
   }
 
   /** What the cluster map says of {@code node}. */
-  Member member(String node) {
+  public Member member(String node) {
     JSONArray nodes = json.getJSONObject("cluster").getJSONArray("nodes");
     for (int i = 0; i < nodes.size(); i++) {
       JSONObject one = nodes.getJSONObject(i);
@@ -112,7 +112,7 @@ final class ClusterStatus {
    * @param index counts its incarnations
    * @param incarnation its id
    */
-  record Member(int index, String incarnation) {}
+  public record Member(int index, String incarnation) {}
 
   /**
    * How far a replica is.
@@ -121,10 +121,10 @@ final class ClusterStatus {
    * @param applied by the machine
    * @param snapshot covered by the newest snapshot
    */
-  record Indexes(long last, long applied, long snapshot) {}
+  public record Indexes(long last, long applied, long snapshot) {}
 
   /** One replica. */
-  record Replica(
+  public record Replica(
       String node,
       String role,
       long term,

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Commands against a cluster, run in this process: a JVM for each would cost more than they do. */
-final class CommandsHere {
+public final class CommandsHere {
   private final Map<String, String> environment;
 
   /** Against {@code cluster}'s nodes. */
-  CommandsHere(Cluster cluster) {
+  public CommandsHere(Cluster cluster) {
     this(Map.of("RAFTWOOD_ENDPOINTS", CliProcess.endpoints(cluster), "RAFTWOOD_TIMEOUT", "60"));
   }
 
-  CommandsHere(Map<String, String> environment) {
+  public CommandsHere(Map<String, String> environment) {
     this.environment = environment;
   }
 
@@ -32,9 +32,9 @@ final class CommandsHere {
    * @param out standard output
    * @param err standard error
    */
-  record Ending(int exitCode, String out, String err) {
+  public record Ending(int exitCode, String out, String err) {
     /** The output of a run that ended with 0; anything else is a failure. */
-    String ok() {
+    public String ok() {
       if (exitCode != 0) {
         throw new AssertionError("exit code " + exitCode + ": " + out + err);
       }
@@ -43,12 +43,12 @@ final class CommandsHere {
   }
 
   /** Runs the words of {@code line}. */
-  Ending run(String line) {
+  public Ending run(String line) {
     return run(line, "");
   }
 
   /** Runs the command with {@code input} as standard input. */
-  Ending run(String line, String input) {
+  public Ending run(String line, String input) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StringWriter err = new StringWriter();
     CliContext context =

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * A cluster of whole nodes in this JVM, with real ports and storage. They share the heap, the clock
  * and one log, which is in the first node's file. They can be stopped, but not killed or paused.
  */
-final class EmbeddedCluster implements Cluster {
+public final class EmbeddedCluster implements Cluster {
   private final ClusterSpec spec;
   private final List<NodeFiles> files;
   private final Map<Integer, EmbeddedNode> nodes = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ final class EmbeddedCluster implements Cluster {
   }
 
   /** Stops the shared cluster, starts all nodes and waits until they are settled. */
-  static EmbeddedCluster start(ClusterSpec spec, Path directory) throws IOException {
+  public static EmbeddedCluster start(ClusterSpec spec, Path directory) throws IOException {
     SharedCluster.stop();
     List<NodeFiles> files = NodeFiles.configure(spec, directory, FreePorts.take(2 * spec.nodes()));
     EmbeddedCluster cluster = new EmbeddedCluster(spec, files);
@@ -49,11 +49,11 @@ final class EmbeddedCluster implements Cluster {
     return cluster;
   }
 
-  DiskReads disk(int i) {
+  public DiskReads disk(int i) {
     return nodes.get(i).disk();
   }
 
-  LoadedConfig config(int i) {
+  public LoadedConfig config(int i) {
     return ConfigLoader.load(
         Optional.of(node(i).config()),
         spec.environments().getOrDefault(i, Map.of()),

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The programs of the releases, oldest first, built from the history by {@code former/build}. */
-enum FormerBuild {
+public enum FormerBuild {
   /** The first whose data and messages every later one understands. */
   FIRST("5ab5262", 1),
   WITH_REDIS("c4524c9c", 5),
@@ -23,10 +23,10 @@ enum FormerBuild {
   private static final int NO_SUCH_COMMIT = 77;
   private static final int LIMIT_MINUTES = 15;
 
-  final String commit;
+  public final String commit;
 
   /** The newest feature level that it knows. */
-  final int level;
+  public final int level;
 
   FormerBuild(String commit, int level) {
     this.commit = commit;
@@ -34,7 +34,7 @@ enum FormerBuild {
   }
 
   /** The newest release from which an upgrade raises the feature level. */
-  static FormerBuild upgradedInCi() {
+  public static FormerBuild upgradedInCi() {
     return Arrays.stream(values())
         .filter(build -> build.level < FeatureLevel.NEWEST)
         .max(Comparator.naturalOrder())
@@ -42,7 +42,7 @@ enum FormerBuild {
   }
 
   /** The other releases that know {@code level}, for the release suite. */
-  static Stream<FormerBuild> notInCi(int level) {
+  public static Stream<FormerBuild> notInCi(int level) {
     return Arrays.stream(values()).filter(build -> build.level >= level && build != upgradedInCi());
   }
 
@@ -52,7 +52,8 @@ enum FormerBuild {
    *
    * @param directory for what the build prints
    */
-  Optional<List<String>> javaOptions(Path directory) throws IOException, InterruptedException {
+  public Optional<List<String>> javaOptions(Path directory)
+      throws IOException, InterruptedException {
     Path home = directory.resolve("former-home");
     Path log = directory.resolve("former-build.log");
     String script = Checkout.path("api-server/test/former/build").toString();

@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
  * Nodes with Redis ports, and with the heap, collector and malloc settings that the launcher gives
  * them, but without the heap's reserve. One that runs out of heap ends.
  */
-record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorService threads)
+public record LaunchedCluster(
+    ProcessCluster nodes, List<Integer> redisPorts, ExecutorService threads)
     implements AutoCloseable {
   /** What a node may say to one of many. */
-  static final Pattern BUSY =
+  public static final Pattern BUSY =
       Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
 
   private static final List<String> COLLECTOR =
@@ -26,7 +27,7 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
           ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
           : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
 
-  static final Map<String, String> MALLOC =
+  public static final Map<String, String> MALLOC =
       Map.of(
           "MALLOC_ARENA_MAX",
           "4",
@@ -35,7 +36,7 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
           "MALLOC_TRIM_THRESHOLD_",
           "4194304");
 
-  static LaunchedCluster start(ClusterSpec spec, Path directory) throws IOException {
+  public static LaunchedCluster start(ClusterSpec spec, Path directory) throws IOException {
     List<Integer> ports = FreePorts.take(spec.nodes());
     ClusterSpec whole = spec.with("node.warm-up", "0s");
     for (int i = 0; i < spec.nodes(); i++) {
@@ -56,7 +57,7 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
   }
 
   /** The outcome of {@code probe} at {@code node}. */
-  String ask(Probe probe, int node) {
+  public String ask(Probe probe, int node) {
     try {
       return probe.ask(nodes.node(node).httpPort(), redisPorts.get(node), threads);
     } catch (IOException e) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param httpPort loopback port of the HTTP API
  * @param raftPort loopback port of Raft
  */
-record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
+public record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   private static final String HOST = "127.0.0.1";
   private static final int LOG_LINES_SHOWN = 60;
 
@@ -49,27 +49,27 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** The data directory. */
-  Path data() {
+  public Path data() {
     return directory.resolve("data");
   }
 
   /** Everything that the node's processes printed. */
-  Path log() {
+  public Path log() {
     return directory.resolve("log");
   }
 
   /** The configuration file. */
-  Path config() {
+  public Path config() {
     return directory.resolve("server.yaml");
   }
 
   /** Where the HTTP API is. */
-  InetSocketAddress http() {
+  public InetSocketAddress http() {
     return new InetSocketAddress(HOST, httpPort);
   }
 
   /** Writes the configuration of this node in a cluster of {@code all}. */
-  void writeConfig(ClusterSpec spec, List<NodeFiles> all) throws IOException {
+  public void writeConfig(ClusterSpec spec, List<NodeFiles> all) throws IOException {
     Files.createDirectories(directory);
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.put("node.name", name);
@@ -106,7 +106,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** The log's last lines, with a heading. */
-  String logTail() {
+  public String logTail() {
     try {
       List<String> lines = logLines();
       int first = Math.max(0, lines.size() - LOG_LINES_SHOWN);
@@ -117,7 +117,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** Every line of the log. */
-  List<String> logLines() {
+  public List<String> logLines() {
     try {
       return Files.isRegularFile(log()) ? Files.readAllLines(log()) : List.of();
     } catch (IOException e) {
@@ -126,7 +126,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** The size of the data directory, with each hard link counted. */
-  long dataBytes() {
+  public long dataBytes() {
     return bytes(data().toFile());
   }
 
@@ -137,7 +137,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** Deletes the data directory. */
-  void wipe() throws IOException {
+  public void wipe() throws IOException {
     if (Files.exists(data())) {
       try (Stream<Path> files = Files.walk(data())) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -151,7 +151,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
    * The size of the data files whose relative paths match. Hard links count once, and files that
    * vanish meanwhile not at all.
    */
-  long bytes(String pattern) throws IOException {
+  public long bytes(String pattern) throws IOException {
     Path root = data();
     Map<Object, Long> sizes = new HashMap<>();
     Files.walkFileTree(
@@ -174,17 +174,17 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   }
 
   /** Copies the data directory to {@code target}, which must not exist; the node must not run. */
-  void copyData(Path target) throws IOException {
+  public void copyData(Path target) throws IOException {
     copy(data(), target);
   }
 
   /** Replaces the data directory by a copy of {@code source}; the node must not run. */
-  void restoreData(Path source) throws IOException {
+  public void restoreData(Path source) throws IOException {
     wipe();
     copy(source, data());
   }
 
-  static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file).toString()));

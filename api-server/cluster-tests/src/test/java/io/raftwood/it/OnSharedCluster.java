@@ -16,4 +16,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Order(1)
 @ExtendWith(SharedCluster.class)
-@interface OnSharedCluster {}
+public @interface OnSharedCluster {}

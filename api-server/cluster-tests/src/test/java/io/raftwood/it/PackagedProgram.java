@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  * them once for all tests, because these start hundreds of nodes. Where a test is not run by the
  * build ({@code raftwood.it.lib} is not set), the classes of this JVM stand in.
  */
-final class PackagedProgram {
-  static final String MAIN_CLASS = "io.raftwood.cli.RaftwoodMain";
+public final class PackagedProgram {
+  public static final String MAIN_CLASS = "io.raftwood.cli.RaftwoodMain";
 
   /** Of little use to a process that lives for a minute: the other compiler. */
-  static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+  public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   /** Nodes warm up only if their environment has this variable. */
-  static final String WARM_UP = "RAFTWOOD_NODE_WARM_UP";
+  public static final String WARM_UP = "RAFTWOOD_NODE_WARM_UP";
 
   private static final List<String> INHERITED_FLAGS =
       List.of("--", "-Dcom.google.protobuf.", "-XX:+UseTransparentHugePages");
@@ -53,7 +53,7 @@ final class PackagedProgram {
    * @param program which build, as {@link #javaOptions} says it
    * @param optimized as in {@link ClusterSpec}
    */
-  static ServerProcess server(
+  public static ServerProcess server(
       List<String> program, NodeFiles node, Map<String, String> environment, boolean optimized)
       throws IOException {
     Map<String, String> all = new HashMap<>(environment);
@@ -65,7 +65,7 @@ final class PackagedProgram {
   }
 
   /** Starts another command of the program with {@code node}'s configuration; does not wait. */
-  static ServerProcess command(NodeFiles node, String... arguments) throws IOException {
+  public static ServerProcess command(NodeFiles node, String... arguments) throws IOException {
     return start(flags(false), node.log(), Map.of(), arguments(node, arguments));
   }
 
@@ -89,7 +89,7 @@ final class PackagedProgram {
    * @param log gets what it prints; it works in the directory of it
    * @param environment beside that of this process, without the settings there
    */
-  static ServerProcess start(
+  public static ServerProcess start(
       List<String> flags, Path log, Map<String, String> environment, List<String> arguments)
       throws IOException {
     return start(javaOptions(), flags, log, environment, arguments);
@@ -120,19 +120,19 @@ final class PackagedProgram {
   }
 
   /** What comes behind {@code java} and before the main class, for the program of this build. */
-  static List<String> javaOptions() {
+  public static List<String> javaOptions() {
     return INSTANCE
         .map(PackagedProgram::options)
         .orElseGet(() -> List.of("-cp", classPathOfThisJvm()));
   }
 
   /** The Java options of the program in the directory {@code lib}. */
-  static List<String> javaOptions(Path lib) {
+  public static List<String> javaOptions(Path lib) {
     return in(lib).options();
   }
 
   /** The class path of the program of this build. */
-  static String classPath() {
+  public static String classPath() {
     return INSTANCE.map(PackagedProgram::jars).orElseGet(PackagedProgram::classPathOfThisJvm);
   }
 

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** An operator who changes nodes and placement of a cluster, by any node that answers. */
-final class PlacementAdmin {
+public final class PlacementAdmin {
   private static final Duration LIMIT = Duration.ofSeconds(120);
 
   private final Cluster cluster;
@@ -22,7 +22,7 @@ final class PlacementAdmin {
   /** Of the last change. A node that has just restarted may still show an older cluster map. */
   private long epoch;
 
-  PlacementAdmin(Cluster cluster) {
+  public PlacementAdmin(Cluster cluster) {
     this.cluster = cluster;
     this.http = new PlainHttp(cluster);
   }
@@ -31,12 +31,12 @@ final class PlacementAdmin {
    * Asks for a change until a node takes it, and waits until all nodes know it. A refusal fails,
    * unless a node seems to be down, or an attempt of unknown outcome may have made the change.
    */
-  void change(String path) {
+  public void change(String path) {
     change(path, "");
   }
 
   /** Sends the request with a body. */
-  void change(String path, String body) {
+  public void change(String path, String body) {
     StringBuilder said = new StringBuilder();
     AtomicBoolean inDoubt = new AtomicBoolean();
     Await.until(
@@ -74,7 +74,7 @@ final class PlacementAdmin {
   }
 
   /** How a change is answered by the first node that answers: status and error. */
-  String response(String path, String body) throws IOException {
+  public String response(String path, String body) throws IOException {
     HttpReply response = http.ask(listening(), "POST", "/admin/" + path, "", body);
     return response.status() + " " + error(response);
   }
@@ -84,12 +84,12 @@ final class PlacementAdmin {
   }
 
   /** Waits until every group is as wanted. */
-  void awaitSettled(String what) {
+  public void awaitSettled(String what) {
     awaitAllGroups("settled: " + what, group -> group.getBooleanValue("settled"));
   }
 
   /** Waits until the first voter of every group leads it. */
-  void awaitPreferredLeaders() {
+  public void awaitPreferredLeaders() {
     awaitAllGroups(
         "preferred leaders", group -> voters(group).get(0).equals(group.getString("leader")));
   }
@@ -106,7 +106,7 @@ final class PlacementAdmin {
   }
 
   /** Waits until the cluster has {@code count} nodes. */
-  void awaitNodes(int count) {
+  public void awaitNodes(int count) {
     Await.until(
         count + " nodes",
         LIMIT,
@@ -115,19 +115,19 @@ final class PlacementAdmin {
   }
 
   /** The groups by name. */
-  Map<String, JSONObject> groups() throws IOException {
+  public Map<String, JSONObject> groups() throws IOException {
     Map<String, JSONObject> groups = new TreeMap<>();
     list("groups").forEach(group -> groups.put(group.getString("name"), group));
     return groups;
   }
 
   /** The wanted voters of {@code group}. */
-  static List<String> voters(JSONObject group) {
+  public static List<String> voters(JSONObject group) {
     return group.getJSONObject("wanted").getList("voters", String.class);
   }
 
   /** The number of replicas that {@code group} should have. */
-  static int replicas(JSONObject group) {
+  public static int replicas(JSONObject group) {
     JSONObject wanted = group.getJSONObject("wanted");
     return wanted.getJSONArray("voters").size() + wanted.getJSONArray("learners").size();
   }

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 
 /** Requests of any kind to the nodes of a cluster, with a connection for each. Thread-safe. */
-record PlainHttp(Cluster cluster) {
+public record PlainHttp(Cluster cluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
@@ -17,7 +17,7 @@ record PlainHttp(Cluster cluster) {
    *
    * @param credentials {@code name:password}; empty = none
    */
-  HttpReply ask(int i, String method, String target, String credentials, String body)
+  public HttpReply ask(int i, String method, String target, String credentials, String body)
       throws IOException {
     List<HttpReply.Header> headers = credentials.isEmpty() ? List.of() : basic(credentials);
     try (HustdbClient client = cluster.client(i, TIMEOUT)) {
@@ -26,13 +26,13 @@ record PlainHttp(Cluster cluster) {
   }
 
   /** The status alone. */
-  int status(int i, String method, String target, String credentials, String body)
+  public int status(int i, String method, String target, String credentials, String body)
       throws IOException {
     return ask(i, method, target, credentials, body).status();
   }
 
   /** The header that says {@code credentials}, {@code name:password}. */
-  static List<HttpReply.Header> basic(String credentials) {
+  public static List<HttpReply.Header> basic(String credentials) {
     byte[] pair = credentials.getBytes(StandardCharsets.UTF_8);
     String value = "Basic " + Base64.getEncoder().encodeToString(pair);
     return List.of(new HttpReply.Header("Authorization", value));

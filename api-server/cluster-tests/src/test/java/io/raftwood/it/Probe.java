@@ -24,9 +24,9 @@ import java.util.regex.Pattern;
  * @param commands how many Redis is to reply to; 0 = HTTP
  * @param setup what must have been done before
  */
-record Probe(List<byte[]> request, int commands, List<Probe> setup) {
+public record Probe(List<byte[]> request, int commands, List<Probe> setup) {
   /** The outcome of what has succeeded in all its parts. */
-  static final String OK = "succeeded";
+  public static final String OK = "succeeded";
 
   private static final int TIMEOUT_MILLIS = 300_000;
   private static final int PIECE_BYTES = 64 << 10;
@@ -38,7 +38,7 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
   private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
 
   /** A request of HTTP with {@code headers} beside the usual four. */
-  static Probe http(String target, String body, String... headers) {
+  public static Probe http(String target, String body, String... headers) {
     StringBuilder head = new StringBuilder("POST " + target + " HTTP/1.1\r\nHost: 127.0.0.1\r\n");
     head.append("Content-Type: application/x-www-form-urlencoded\r\nConnection: close\r\n");
     head.append("Content-Length: ").append(body.length()).append("\r\n");
@@ -47,17 +47,17 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
   }
 
   /** A command of Redis. */
-  static Probe redis(String... arguments) {
+  public static Probe redis(String... arguments) {
     return pipeline(1, RespClient.request(arguments));
   }
 
   /** So many commands of Redis. */
-  static Probe pipeline(int commands, String text) {
+  public static Probe pipeline(int commands, String text) {
     return inParts(commands, List.of(text));
   }
 
   /** So many commands of Redis; equal {@code parts} are kept once. */
-  static Probe inParts(int commands, List<String> parts) {
+  public static Probe inParts(int commands, List<String> parts) {
     Map<String, byte[]> encoded = new HashMap<>();
     return new Probe(
         parts.stream().map(part -> encoded.computeIfAbsent(part, Probe::bytes)).toList(),
@@ -70,7 +70,7 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
   }
 
   /** This probe, once {@code before} have succeeded. */
-  Probe after(Probe... before) {
+  public Probe after(Probe... before) {
     return new Probe(request, commands, List.of(before));
   }
 
@@ -79,7 +79,7 @@ record Probe(List<byte[]> request, int commands, List<Probe> setup) {
    *
    * @return {@link #OK}, or the first failure in the reply
    */
-  String ask(int httpPort, int redisPort, Executor senders) throws IOException {
+  public String ask(int httpPort, int redisPort, Executor senders) throws IOException {
     int port = commands == 0 ? httpPort : redisPort;
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** A cluster of server processes, which can be killed, paused and given other builds or clocks. */
-final class ProcessCluster implements Cluster {
+public final class ProcessCluster implements Cluster {
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(60);
   private static final Duration DUMP_TIME = Duration.ofSeconds(10);
   private static final int NODES_ADDED_MAX = 8;
@@ -33,12 +33,12 @@ final class ProcessCluster implements Cluster {
    * Starts all nodes below {@code directory} and waits until they are settled. The shared cluster
    * ends.
    */
-  static ProcessCluster start(ClusterSpec spec, Path directory) throws IOException {
+  public static ProcessCluster start(ClusterSpec spec, Path directory) throws IOException {
     return start(spec, directory, PackagedProgram.javaOptions());
   }
 
   /** Starts a cluster of another build, as {@link #install} takes it. */
-  static ProcessCluster start(ClusterSpec spec, Path directory, List<String> program)
+  public static ProcessCluster start(ClusterSpec spec, Path directory, List<String> program)
       throws IOException {
     return start(spec, directory, program, FreePorts.take(2 * spec.nodes()));
   }
@@ -48,7 +48,7 @@ final class ProcessCluster implements Cluster {
    *
    * @param ports of HTTP and Raft for each node, as they were when the data came into being
    */
-  static ProcessCluster open(ClusterSpec spec, Path directory, List<Integer> ports)
+  public static ProcessCluster open(ClusterSpec spec, Path directory, List<Integer> ports)
       throws IOException {
     return start(spec, directory, PackagedProgram.javaOptions(), ports);
   }
@@ -73,7 +73,7 @@ final class ProcessCluster implements Cluster {
    * Prepares one more node, whose configuration lists all that are there, too; its number. It is
    * neither added to the cluster nor started.
    */
-  int prepareNode(Path directory) throws IOException {
+  public int prepareNode(Path directory) throws IOException {
     List<Integer> ports = FreePorts.take(2);
     String name = "n" + (nodes.size() + 1);
     NodeFiles added = new NodeFiles(name, directory.resolve(name), ports.get(0), ports.get(1));
@@ -89,7 +89,7 @@ final class ProcessCluster implements Cluster {
    *
    * @param other what comes behind {@code java} and before the main class
    */
-  void install(List<String> other) {
+  public void install(List<String> other) {
     program = other;
   }
 
@@ -119,7 +119,7 @@ final class ProcessCluster implements Cluster {
   }
 
   /** The newest process of node {@code i}. */
-  ServerProcess process(int i) {
+  public ServerProcess process(int i) {
     return processes.get(i);
   }
 
@@ -129,18 +129,18 @@ final class ProcessCluster implements Cluster {
   }
 
   /** Launches node {@code i} with another environment than its spec has. */
-  void launch(int i, Map<String, String> environment) throws IOException {
+  public void launch(int i, Map<String, String> environment) throws IOException {
     processes.set(i, PackagedProgram.server(program, nodes.get(i), environment, spec.optimized()));
   }
 
   /** Kills node {@code i} (SIGKILL) and waits until it is gone. */
-  void kill(int i) throws InterruptedException {
+  public void kill(int i) throws InterruptedException {
     process(i).kill();
     process(i).awaitExit(EXIT_LIMIT);
   }
 
   /** Kills all nodes at once. */
-  void killAll() {
+  public void killAll() {
     for (int i = 0; i < processes.length(); i++) {
       if (processes.get(i) != null) {
         processes.get(i).kill();
@@ -177,17 +177,17 @@ final class ProcessCluster implements Cluster {
   }
 
   /** Freezes node {@code i} (SIGSTOP). */
-  void pause(int i) throws IOException, InterruptedException {
+  public void pause(int i) throws IOException, InterruptedException {
     process(i).pause();
   }
 
   /** Lets node {@code i} go on (SIGCONT). */
-  void resume(int i) throws IOException, InterruptedException {
+  public void resume(int i) throws IOException, InterruptedException {
     process(i).resume();
   }
 
   /** Empties the disk of node {@code i}, which must not run. */
-  void wipe(int i) throws IOException {
+  public void wipe(int i) throws IOException {
     nodes.get(i).wipe();
   }
 

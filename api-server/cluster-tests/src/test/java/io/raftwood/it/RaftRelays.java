@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
  * Carries the traffic between node processes, so that one can be cut off from the others but not
  * from its clients. Each node has a hosts file of its own, which leads it to relays of its own.
  */
-final class RaftRelays implements AutoCloseable {
+public final class RaftRelays implements AutoCloseable {
   private static final int NOBODY = -1;
 
   private final List<Integer> ports;
@@ -27,7 +27,7 @@ final class RaftRelays implements AutoCloseable {
   private int isolated = NOBODY;
 
   /** Listens; {@code ports} are those of {@link ProcessCluster#open}. */
-  RaftRelays(List<Integer> ports) throws IOException {
+  public RaftRelays(List<Integer> ports) throws IOException {
     this.ports = ports;
     for (int from = 0; from < nodes(); from++) {
       for (int to = 0; to < nodes(); to++) {
@@ -39,7 +39,7 @@ final class RaftRelays implements AutoCloseable {
   }
 
   /** The environment that makes {@code node} use the relays. */
-  Map<String, String> environment(int node, Path directory) throws IOException {
+  public Map<String, String> environment(int node, Path directory) throws IOException {
     List<String> hosts = new ArrayList<>(List.of("127.0.0.1 localhost"));
     StringJoiner members = new StringJoiner(",");
     for (int to = 0; to < nodes(); to++) {
@@ -61,12 +61,12 @@ final class RaftRelays implements AutoCloseable {
   }
 
   /** Holds back all to and from {@code node}. As when packets are lost, no connection ends. */
-  synchronized void isolate(int node) {
+  public synchronized void isolate(int node) {
     isolated = node;
     notifyAll();
   }
 
-  void heal() {
+  public void heal() {
     isolate(NOBODY);
   }
 

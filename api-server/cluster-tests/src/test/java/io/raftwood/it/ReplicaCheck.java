@@ -15,14 +15,15 @@ import java.util.List;
  * @param hashes one for each replica that answered
  * @param text the group's part of the answer
  */
-record ReplicaCheck(String group, long index, boolean equal, List<Hash> hashes, String text) {
+public record ReplicaCheck(
+    String group, long index, boolean equal, List<Hash> hashes, String text) {
   /** Copies the list. */
-  ReplicaCheck {
+  public ReplicaCheck {
     hashes = List.copyOf(hashes);
   }
 
   /** Parses the answer: one for each group. */
-  static List<ReplicaCheck> parse(String text) {
+  public static List<ReplicaCheck> parse(String text) {
     List<ReplicaCheck> checks = new ArrayList<>();
     JSONArray groups = JSON.parseArray(text);
     for (int i = 0; i < groups.size(); i++) {
@@ -53,12 +54,12 @@ record ReplicaCheck(String group, long index, boolean equal, List<Hash> hashes, 
   }
 
   /** Whether {@code replicas} replicas answered and are equal. */
-  boolean equalOn(int replicas) {
+  public boolean equalOn(int replicas) {
     return equal
         && hashes.size() == replicas
         && hashes.stream().map(Hash::hash).distinct().count() == 1;
   }
 
   /** One replica's state. */
-  record Hash(String node, String hash, long rows) {}
+  public record Hash(String node, String hash, long rows) {}
 }

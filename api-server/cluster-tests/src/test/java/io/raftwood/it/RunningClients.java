@@ -12,24 +12,24 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Client threads of a test; a failure in one of them fails {@link #finish}. */
-final class RunningClients implements AutoCloseable {
+public final class RunningClients implements AutoCloseable {
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final List<Future<?>> running = new ArrayList<>();
   private final ExecutorService threads;
 
   /** What one client does. */
-  interface Client {
+  public interface Client {
     /** Works until it is done or {@link RunningClients#stopped()}. */
     void run(int number) throws Exception;
   }
 
   /** No clients yet; at most {@code count}. */
-  RunningClients(int count) {
+  public RunningClients(int count) {
     threads = Executors.newFixedThreadPool(count);
   }
 
   /** Starts {@code count} clients, numbered from 0. */
-  static RunningClients start(int count, Client client) {
+  public static RunningClients start(int count, Client client) {
     RunningClients clients = new RunningClients(count);
     for (int i = 0; i < count; i++) {
       clients.add(i, client);
@@ -38,7 +38,7 @@ final class RunningClients implements AutoCloseable {
   }
 
   /** Starts one more. */
-  void add(int number, Client client) {
+  public void add(int number, Client client) {
     running.add(
         threads.submit(
             () -> {
@@ -48,12 +48,12 @@ final class RunningClients implements AutoCloseable {
   }
 
   /** Whether the clients should end. */
-  boolean stopped() {
+  public boolean stopped() {
     return stopped.get();
   }
 
   /** Fails with what ended a client before its time, if one was. */
-  void rethrowFailure() throws InterruptedException {
+  public void rethrowFailure() throws InterruptedException {
     for (Future<?> client : running) {
       if (client.isDone()) {
         join(client, Duration.ZERO);
@@ -62,13 +62,13 @@ final class RunningClients implements AutoCloseable {
   }
 
   /** Tells the clients to end and waits. */
-  void stop(Duration limit) throws InterruptedException {
+  public void stop(Duration limit) throws InterruptedException {
     stopped.set(true);
     finish(limit);
   }
 
   /** Waits until all clients are done by themselves. */
-  void finish(Duration limit) throws InterruptedException {
+  public void finish(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     for (Future<?> client : running) {
       join(client, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));

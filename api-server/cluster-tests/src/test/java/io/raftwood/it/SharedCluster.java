@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * test starts one of its own, because two at a time on two cores change leaders where nobody counts
  * on it.
  */
-final class SharedCluster implements ParameterResolver {
+public final class SharedCluster implements ParameterResolver {
   /** With several groups, whoever counts on there being one is noticed. */
   private static final ClusterSpec SPEC =
       ClusterSpec.calm().with("auth.iterations", "1000").withDataGroups(3).withFourIoThreads();
@@ -56,7 +56,7 @@ final class SharedCluster implements ParameterResolver {
   }
 
   /** Stops it if it runs. */
-  static synchronized void stop() throws IOException {
+  public static synchronized void stop() throws IOException {
     if (running.isPresent()) {
       Running last = running.get();
       running = Optional.empty();

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * File systems of a few megabytes, one for each node's data directory, that a ballast file fills.
  * Needs the right to mount.
  */
-final class SmallDisks implements AutoCloseable {
+public final class SmallDisks implements AutoCloseable {
   private static final long LIMIT_SECONDS = 20;
   private static final String BALLAST = "ballast";
   private static final int BLOCK = 4096;
@@ -26,7 +26,7 @@ final class SmallDisks implements AutoCloseable {
   private SmallDisks() {}
 
   /** Why there can be none below {@code directory}; empty if there can. */
-  static Optional<String> objection(Path directory) throws IOException {
+  public static Optional<String> objection(Path directory) throws IOException {
     Path probe = Files.createDirectories(directory.resolve("probe"));
     try {
       mount(probe, 1);
@@ -38,7 +38,7 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Mounts {@code directories}, which are made, each with a file system of its own. */
-  static SmallDisks mount(List<Path> directories, int mebibytes) throws IOException {
+  public static SmallDisks mount(List<Path> directories, int mebibytes) throws IOException {
     SmallDisks disks = new SmallDisks();
     Runtime.getRuntime().addShutdownHook(disks.lastResort);
     try {
@@ -58,7 +58,7 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Fills the disk of {@code directory} up to so many free bytes; 0 = until nothing more fits. */
-  void fill(Path directory, long free) throws IOException {
+  public void fill(Path directory, long free) throws IOException {
     Path ballast = directory.resolve(BALLAST);
     FileStore store = Files.getFileStore(directory);
     byte[] block = new byte[BLOCK];
@@ -75,7 +75,7 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Takes the ballast away. */
-  void empty(Path directory) throws IOException {
+  public void empty(Path directory) throws IOException {
     Files.deleteIfExists(directory.resolve(BALLAST));
   }
 

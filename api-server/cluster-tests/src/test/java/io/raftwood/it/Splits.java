@@ -8,14 +8,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An operator who splits the groups of a cluster. */
-record Splits(Cluster cluster) {
+public record Splits(Cluster cluster) {
   /** Splits the group that has {@code slot} before it, and waits until both halves are trimmed. */
-  void at(int slot) throws IOException {
+  public void at(int slot) throws IOException {
     begin(slot);
     await(slot);
   }
 
-  void begin(int slot) throws IOException {
+  public void begin(int slot) throws IOException {
     String group =
         groups(growth(responding().findFirst().orElseThrow()))
             .filter(one -> slot < one.getIntValue("endSlot"))
@@ -26,7 +26,7 @@ record Splits(Cluster cluster) {
   }
 
   /** Waits until every node that answers knows that the split at {@code slot} is over. */
-  void await(int slot) {
+  public void await(int slot) {
     responding()
         .forEach(
             node ->

@@ -11,19 +11,19 @@ import java.util.Base64;
 import javax.crypto.Cipher;
 
 /** A new key pair for {@code set_table}: nodes have the public half in a file. */
-final class TableKey {
+public final class TableKey {
   private static final int BITS = 2048;
 
   private final KeyPair keys;
 
-  TableKey() throws GeneralSecurityException {
+  public TableKey() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(BITS);
     keys = generator.generateKeyPair();
   }
 
   /** {@code spec} with nodes that know the public half, which goes to {@code directory}. */
-  ClusterSpec knownIn(ClusterSpec spec, Path directory) throws IOException {
+  public ClusterSpec knownIn(ClusterSpec spec, Path directory) throws IOException {
     String key = Base64.getMimeEncoder().encodeToString(keys.getPublic().getEncoded());
     Path file = directory.resolve("public.pem");
     Files.writeString(file, "-----BEGIN PUBLIC KEY-----\n" + key + "\n-----END PUBLIC KEY-----\n");
@@ -31,7 +31,7 @@ final class TableKey {
   }
 
   /** The id that {@code set_table} issued. */
-  String id(byte[] issued) throws GeneralSecurityException {
+  public String id(byte[] issued) throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("RSA/ECB/PKCS1Padding");
     cipher.init(Cipher.DECRYPT_MODE, keys.getPrivate());
     return new String(cipher.doFinal(issued), StandardCharsets.US_ASCII);

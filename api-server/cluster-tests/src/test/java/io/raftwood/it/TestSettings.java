@@ -29,30 +29,30 @@ package io.raftwood.it;
  *   <li>Soak: {@code soak-minutes}, {@code soak-rate-percent}, {@code soak-keys}.
  * </ul>
  */
-final class TestSettings {
+public final class TestSettings {
   private static final String PREFIX = "raftwood.it.";
 
   private TestSettings() {}
 
   /** A whole number. */
-  static int number(String name, int fallback) {
+  public static int number(String name, int fallback) {
     return Integer.getInteger(PREFIX + name, fallback);
   }
 
   /** A text. */
-  static String text(String name, String fallback) {
+  public static String text(String name, String fallback) {
     return System.getProperty(PREFIX + name, fallback);
   }
 
   /** The seed of all choices of {@code test}; printed, so that a failure can be repeated. */
-  static long seed(String test) {
+  public static long seed(String test) {
     long seed = Long.getLong(PREFIX + "seed", 1);
     say(test, "-D" + PREFIX + "seed=" + seed);
     return seed;
   }
 
   /** Prints one line about a running test. */
-  static void say(String test, String line) {
+  public static void say(String test, String line) {
     System.out.println("[" + test + "] " + line);
   }
 }

@@ -1,0 +1,129 @@
+package io.raftwood.it.former;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.it.Await;
+import io.raftwood.it.workload.RedisLoad;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What feature levels 6 and 7 offer Redis clients, begun at one node and finished at the next,
+ * which may run another build. Each attempt has keys of its own, so that it can be repeated.
+ */
+final class CrossNodeCalls {
+  static final int DATABASE = 7;
+
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final String FAR = "7258118400000";
+
+  private final List<Integer> ports;
+  private final List<Integer> sentinelPorts;
+  private final List<String> finished = new ArrayList<>();
+  private int attempts;
+
+  CrossNodeCalls(List<Integer> ports, List<Integer> sentinelPorts) {
+    this.ports = ports;
+    this.sentinelPorts = sentinelPorts;
+  }
+
+  /** Makes the calls from each node, and checks what the earlier ones have stored. */
+  void run() {
+    for (int node = 0; node < ports.size(); node++) {
+      int from = ports.get(node);
+      int to = ports.get((node + 1) % ports.size());
+      Await.until("calls at the ports " + from + " and " + to, LIMIT, () -> attempt(from, to));
+    }
+    if (!sentinelPorts.isEmpty()) {
+      Await.until("one master at all Sentinel ports", LIMIT, this::sentinelsAgree);
+    }
+  }
+
+  /** Deletes all keys. */
+  void flush() throws IOException {
+    try (RespClient client = new RespClient(ports.get(0))) {
+      ask(client, "SELECT " + DATABASE);
+      ask(client, "FLUSHDB");
+    }
+  }
+
+  private boolean attempt(int from, int to) throws IOException {
+    String key = "attempt-" + ++attempts + ":";
+    try (RespClient first = new RespClient(from);
+        RespClient second = new RespClient(to)) {
+      ask(first, "SELECT " + DATABASE);
+      ask(second, "SELECT " + DATABASE);
+      store(first, second, key);
+      wake(first, second, key);
+      finished.add(key);
+      for (String earlier : finished) {
+        assertThat(ask(second, "HKEYS " + earlier + "copy")).containsExactly("z", "a", "m");
+        assertThat(ask(second, "HPEXPIRETIME " + earlier + "copy FIELDS 2 a m"))
+            .containsExactly(":" + FAR, ":-1");
+      }
+      return true;
+    }
+  }
+
+  private static void store(RespClient first, RespClient second, String key) throws IOException {
+    ask(first, "HSET " + key + "hash z 1 a 2 m 3");
+    ask(second, "HPEXPIREAT " + key + "hash " + FAR + " FIELDS 1 a");
+    String dump = RedisLoad.checked("DUMP", first.ask("DUMP", key + "hash"));
+    String payload = dump.substring(dump.indexOf('\n') + 1, dump.length() - 2);
+    RedisLoad.checked("RESTORE", second.ask("RESTORE", key + "copy", "0", payload));
+    // The purge of this field shows in the comparison of the replicas.
+    ask(first, "HPEXPIRE " + key + "hash 30 FIELDS 1 z");
+    ask(first, "XADD " + key + "stream 1-1 f v");
+    assertThat(ask(second, "XREAD STREAMS " + key + "stream +")).endsWith("1-1", "f", "v");
+    String count = "redis.call('SET',KEYS[1],#redis.call('KEYS',ARGV[1]))";
+    ask(first, "EVAL " + count + " 1 " + key + "count " + key + "*");
+    assertThat(ask(second, "SET " + key + "count seen IFEQ 3")).containsExactly("+OK");
+  }
+
+  private static void wake(RespClient first, RespClient second, String key) throws IOException {
+    first.send(RespClient.request("BLPOP", key + "jobs", "0"));
+    ask(second, "RPUSH " + key + "jobs job");
+    assertThat(lines("BLPOP", first.reply())).containsExactly(key + "jobs", "job");
+
+    ask(first, "HELLO 3");
+    ask(first, "SUBSCRIBE " + key);
+    ask(second, "PUBLISH " + key + " news");
+    assertThat(lines("SUBSCRIBE", first.reply())).containsExactly("message", key, "news");
+
+    ask(first, "CLIENT TRACKING ON");
+    String cached = ask(first, "GET " + key + "cached").get(0);
+    ask(second, "SET " + key + "cached new");
+    List<String> push = lines("CLIENT TRACKING", first.reply());
+    if (cached.equals("invalidate") || push.equals(List.of("invalidate", "_"))) {
+      throw new IOException("all keys were invalidated, as when a node falls behind");
+    }
+    assertThat(push).containsExactly("invalidate", key + "cached");
+  }
+
+  private boolean sentinelsAgree() throws IOException {
+    Set<String> masters = new HashSet<>();
+    for (int port : sentinelPorts) {
+      masters.add(RespClient.askOnce(port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
+    }
+    return ports.stream()
+        .anyMatch(
+            port -> masters.stream().allMatch(master -> master.endsWith("\n" + port + "\r\n")));
+  }
+
+  private static List<String> ask(RespClient client, String command) throws IOException {
+    return lines(command, client.ask(command.split(" ")));
+  }
+
+  /** The lines of a reply, without the lengths of arrays and strings. */
+  private static List<String> lines(String command, String reply) throws IOException {
+    return RedisLoad.checked(command, reply)
+        .lines()
+        .filter(line -> !line.matches("[*$>].*"))
+        .toList();
+  }
+}
