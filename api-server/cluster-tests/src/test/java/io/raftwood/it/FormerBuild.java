@@ -18,7 +18,8 @@ public enum FormerBuild {
   FIRST("5ab5262", 1),
   WITH_REDIS("c4524c9c", 5),
   V1_0_0("ffdbfc6a", 6),
-  V1_1_0("a86e8e2e", 7);
+  V1_1_0("a86e8e2e", 7),
+  V1_2_0("428c4672", 8);
 
   private static final int NO_SUCH_COMMIT = 77;
   private static final int LIMIT_MINUTES = 15;

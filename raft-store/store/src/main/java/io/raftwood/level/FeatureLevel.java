@@ -15,9 +15,10 @@ public final class FeatureLevel {
   public static final int RELEASE_1_0 = 6;
   public static final int RELEASE_1_1 = 7;
   public static final int RELEASE_1_2 = 8;
+  public static final int RELEASE_1_3 = 9;
 
   /** The highest level that this build knows. */
-  public static final int NEWEST = RELEASE_1_2;
+  public static final int NEWEST = RELEASE_1_3;
 
   private FeatureLevel() {}
 }

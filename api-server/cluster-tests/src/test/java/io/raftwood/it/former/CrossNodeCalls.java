@@ -4,21 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.it.Await;
+import io.raftwood.it.Cluster;
+import io.raftwood.it.CommandsHere;
 import io.raftwood.it.workload.RedisLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * What feature levels 6 and 7 offer Redis clients, begun at one node and finished at the next,
- * which may run another build. Each attempt has keys of its own, so that it can be repeated.
+ * What feature levels 6 to 8 offer Redis clients, begun at one node and finished at the next, which
+ * may run another build. Each attempt has keys of its own, so that it can be repeated.
  */
 final class CrossNodeCalls {
   static final int DATABASE = 7;
 
+  private static final int FLUSHED_DATABASE = 8;
+  private static final int LIMITED_DATABASE = 9;
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String FAR = "7258118400000";
 
@@ -26,10 +32,19 @@ final class CrossNodeCalls {
   private final List<Integer> sentinelPorts;
   private final List<String> finished = new ArrayList<>();
   private int attempts;
+  private Optional<Cluster> ofLevelEight = Optional.empty();
 
   CrossNodeCalls(List<Integer> ports, List<Integer> sentinelPorts) {
     this.ports = ports;
     this.sentinelPorts = sentinelPorts;
+  }
+
+  /** Adds the calls of feature level 8, which {@code cluster} has reached. */
+  void addLevelEight(Cluster cluster) {
+    CommandsHere commands = new CommandsHere(cluster);
+    commands.run("admin databases limit " + LIMITED_DATABASE + " 64KiB --policy allkeys-lru").ok();
+    commands.run("backup expect 26h").ok();
+    ofLevelEight = Optional.of(cluster);
   }
 
   /** Makes the calls from each node, and checks what the earlier ones have stored. */
@@ -39,6 +54,7 @@ final class CrossNodeCalls {
       int to = ports.get((node + 1) % ports.size());
       Await.until("calls at the ports " + from + " and " + to, LIMIT, () -> attempt(from, to));
     }
+    ofLevelEight.ifPresent(this::askEachNode);
     if (!sentinelPorts.isEmpty()) {
       Await.until("one master at all Sentinel ports", LIMIT, this::sentinelsAgree);
     }
@@ -47,8 +63,22 @@ final class CrossNodeCalls {
   /** Deletes all keys. */
   void flush() throws IOException {
     try (RespClient client = new RespClient(ports.get(0))) {
-      ask(client, "SELECT " + DATABASE);
-      ask(client, "FLUSHDB");
+      for (int database : List.of(DATABASE, FLUSHED_DATABASE, LIMITED_DATABASE)) {
+        ask(client, "SELECT " + database);
+        ask(client, "FLUSHDB");
+      }
+    }
+  }
+
+  /** {@code admin top} exits with 3 unless the node has understood the samples of all others. */
+  private void askEachNode(Cluster cluster) {
+    for (int node = 0; node < cluster.size(); node++) {
+      String endpoint = "127.0.0.1:" + cluster.node(node).httpPort();
+      CommandsHere commands = new CommandsHere(Map.of("RAFTWOOD_ENDPOINTS", endpoint));
+      for (String command : List.of("admin top --seconds 1", "backup status")) {
+        Await.until(
+            command + " at " + endpoint, LIMIT, () -> commands.run(command).exitCode() == 0);
+      }
     }
   }
 
@@ -66,8 +96,38 @@ final class CrossNodeCalls {
         assertThat(ask(second, "HPEXPIRETIME " + earlier + "copy FIELDS 2 a m"))
             .containsExactly(":" + FAR, ":-1");
       }
-      return true;
     }
+    if (ofLevelEight.isPresent()) {
+      try (RespClient first = new RespClient(from);
+          RespClient second = new RespClient(to)) {
+        listAndFlush(first, second, key);
+        evict(first, second, key);
+      }
+    }
+    return true;
+  }
+
+  private static void listAndFlush(RespClient first, RespClient second, String key)
+      throws IOException {
+    ask(first, "SELECT " + FLUSHED_DATABASE);
+    ask(second, "SELECT " + FLUSHED_DATABASE);
+    ask(first, "SET " + key + " v");
+    ask(second, "FLUSHDB");
+    assertThat(ask(first, "DBSIZE")).containsExactly(":0");
+    ask(first, "SET " + key + " v");
+    assertThat(ask(second, "RANDOMKEY")).singleElement().asString().startsWith("attempt-");
+  }
+
+  /** The limit has room for one of these values. */
+  private static void evict(RespClient first, RespClient second, String key) throws IOException {
+    ask(first, "SELECT " + LIMITED_DATABASE);
+    ask(second, "SELECT " + LIMITED_DATABASE);
+    String reply = first.ask("SET", key, "v".repeat(33 << 10));
+    if (reply.startsWith("-OOM")) {
+      throw new IOException("eviction has not caught up with an earlier attempt");
+    }
+    RedisLoad.checked("SET", reply);
+    Await.until("an eviction", LIMIT, () -> ask(second, "DBSIZE").get(0).matches(":[01]"));
   }
 
   private static void store(RespClient first, RespClient second, String key) throws IOException {

@@ -4,20 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.it.FormerBuild;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.level.LevelLimits;
-import io.raftwood.lua.Budget;
-import io.raftwood.raft.TransactionMemory;
-import io.raftwood.raft.WorkAccount;
-import io.raftwood.raft.machine.EntryBudget;
-import io.raftwood.raft.machine.MeteredBatch;
-import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.machine.SampleLog;
-import io.raftwood.redis.machine.command.WorkLimit;
 import java.io.File;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -46,19 +35,26 @@ class FormerApplyIT {
   private static final int CALLS = Integer.getInteger("raftwood.redis.calls", 8_000);
 
   /** The classes with the limits, prices and errors of apply. */
-  private static final List<Class<?>> FROZEN =
+  private static final List<String> FROZEN =
       List.of(
-          WorkAccount.class,
-          TransactionMemory.class,
-          EntryBudget.class,
-          MeteredBatch.class,
-          Transaction.class,
-          WorkLimit.class,
-          Budget.class,
-          KvLimits.class,
-          RedisLimits.class,
-          LimitErrors.class,
-          RedisErrors.class);
+          "kv.KvLimits",
+          "kv.machine.Eviction",
+          "kv.object.DatabaseFlush",
+          "kv.object.PurgeBudget",
+          "lua.Budget",
+          "raft.TransactionMemory",
+          "raft.WorkAccount",
+          "raft.machine.EntryBudget",
+          "raft.machine.MeteredBatch",
+          "raft.machine.RowMemo",
+          "raft.transaction.Transaction",
+          "redis.LimitErrors",
+          "redis.RedisErrors",
+          "redis.RedisLimits",
+          "redis.machine.ListingCommands",
+          "redis.machine.command.FullDiskScript",
+          "redis.machine.command.WorkLimit",
+          "redis.machine.script.StoredScripts");
 
   @TempDir Path directory;
 
@@ -92,7 +88,8 @@ class FormerApplyIT {
     }
     try (var release =
         new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      for (Class<?> type : FROZEN) {
+      for (String name : FROZEN) {
+        Class<?> type = Class.forName("io.raftwood." + name);
         Map<String, String> ours = constants(type);
         Map<String, String> theirs = constants(release.loadClass(type.getName()));
         theirs.keySet().retainAll(ours.keySet());
@@ -148,12 +145,19 @@ class FormerApplyIT {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     Process release =
-        new ProcessBuilder(java, "-cp", classPath, Replay.class.getName(), "" + log, "" + outcomes)
+        new ProcessBuilder(
+                java,
+                "-cp",
+                classPath,
+                Replay.class.getName(),
+                "" + build.level,
+                "" + log,
+                "" + outcomes)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
     try {
-      List<String> ours = Replay.outcomes(entries);
+      List<String> ours = Replay.outcomes(build.level, entries);
 
       assertThat(release.waitFor()).as(Files.readString(output)).isZero();
       assertThat(output).content().contains(build.commit);

@@ -87,6 +87,11 @@ class FormerDataIT {
     boolean pins() {
       return level >= 7;
     }
+
+    /** Whether it has history, a size limit, a backup's status, channels and an old password. */
+    boolean history() {
+      return level >= 8;
+    }
   }
 
   static List<Fixture> fixtures() {
@@ -94,7 +99,8 @@ class FormerDataIT {
         new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), 1),
         new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), 5),
         new Fixture("ffdbfc6a", Instant.parse("2026-12-30T02:09:35Z"), 6),
-        new Fixture("a86e8e2e", Instant.parse("2027-01-02T03:10:58Z"), 7));
+        new Fixture("a86e8e2e", Instant.parse("2027-01-02T03:10:58Z"), 7),
+        new Fixture("428c4672", Instant.parse("2027-01-04T04:04:10Z"), 8));
   }
 
   @ParameterizedTest
@@ -106,6 +112,8 @@ class FormerDataIT {
     unpack(commit + "/data.zip", directory.resolve("n1/data"));
     PORTS.forEach(FreePorts::awaitFree);
     ClusterSpec spec = oneNode(fixture).withDataGroups(2).with("auth.enabled", "true");
+    spec = fixture.history() ? spec.with("history.retention", "24h") : spec;
+    Path past = directory.resolve("past.backup");
     try (ProcessCluster cluster = ProcessCluster.open(spec, directory, PORTS)) {
       pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
@@ -117,6 +125,10 @@ class FormerDataIT {
       }
       if (fixture.pins()) {
         assertGuardRemembers(commit, commands.run("admin guard" + ada).ok());
+      }
+      if (fixture.history()) {
+        String moment = Files.readString(copy(commit + "/past.txt")).strip();
+        commands.run("backup save " + past + " --at " + moment + ada).ok();
       }
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
@@ -148,6 +160,34 @@ class FormerDataIT {
         assertPinned(commands, ada);
         assertConfined();
       }
+      if (fixture.history()) {
+        assertLevelEightStays(commands, ada);
+        assertFlushCanBeUndone(commands, past, ada);
+      }
+    }
+  }
+
+  private void assertLevelEightStays(CommandsHere commands, String options) throws IOException {
+    assertLimited(commands, options);
+    assertThat(commands.run("backup status" + options).ok()).doesNotContain("never");
+    try (RespClient shop = new RespClient(redisPort)) {
+      assertThat(shop.ask("AUTH", "shop", "a newer secret")).isEqualTo("+OK\r\n");
+      assertThat(shop.ask("PUBLISH", "shop.news", "v")).isEqualTo(":0\r\n");
+      assertThat(shop.ask("PUBLISH", "news", "v")).startsWith("-NOPERM");
+    }
+  }
+
+  private static void assertLimited(CommandsHere commands, String options) {
+    assertThat(commands.run("admin databases" + options).ok())
+        .containsPattern("(?m)^5 .* 1.0 MiB +volatile-lru");
+  }
+
+  private void assertFlushCanBeUndone(CommandsHere commands, Path past, String options)
+      throws IOException {
+    commands.run("import " + past + " --from-database 6" + options).ok();
+    try (RespClient client = connect(true)) {
+      client.ask("SELECT", "6");
+      assertThat(client.ask("GET", "lost")).contains("by the flush");
     }
   }
 
@@ -264,6 +304,9 @@ class FormerDataIT {
           .contains("\"enabled\":" + fixture.allTypes());
       if (fixture.pins()) {
         assertPinned(commands, "");
+      }
+      if (fixture.history()) {
+        assertLimited(commands, "");
       }
       commands.run("admin hash-tags on").ok();
       new Splits(cluster).at(512);

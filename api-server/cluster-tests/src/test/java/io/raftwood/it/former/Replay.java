@@ -1,11 +1,17 @@
 package io.raftwood.it.former;
 
+import io.raftwood.backup.RestoreMachine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.apply.EntryApplier;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.redis.machine.FlushMachine;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
@@ -20,33 +26,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Applies a log, and describes each outcome. It uses only classes that release 1.0.0 has too. */
+/**
+ * Applies a log, and describes each outcome. It uses only classes that the release of its level has
+ * too.
+ */
 final class Replay {
   private static final int ENTRIES_PER_DIGEST = 500;
 
   private final OverlayBatch rows = new OverlayBatch(new InMemoryTablet("empty"));
   private final PendingChanges reported = new PendingChanges();
   private final Charges charges = new Charges();
-  private final EntryApplier applier =
-      new EntryApplier(
-          List.of(new KvMachine(), charges.observe(new RedisMachine())),
-          reported,
-          Containment.NONE);
+  private final EntryApplier applier;
 
-  private Replay() {}
+  private Replay(int level) {
+    List<Machine> machines = new ArrayList<>();
+    machines.add(new KvMachine());
+    machines.add(charges.observe(new RedisMachine()));
+    if (level >= FeatureLevel.RELEASE_1_2) {
+      machines.add(charges.observe(new FlushMachine()));
+      machines.add(charges.observe(new EvictionMachine()));
+      machines.add(charges.observe(new RestoreMachine(List.of(new RecordArchive()))));
+    }
+    applier = new EntryApplier(machines, reported, Containment.NONE);
+  }
 
   /**
-   * Reads a file with an entry in Base64 on each line, and writes the outcomes to another. Prints
-   * which build does that.
+   * Takes the level, a file with an entry in Base64 on each line, and a file for the outcomes.
+   * Prints which build applies them.
    */
-  public static void main(String[] files) throws IOException {
+  public static void main(String[] arguments) throws IOException {
     System.out.println(EntryApplier.class.getProtectionDomain().getCodeSource().getLocation());
-    Files.write(Path.of(files[1]), outcomes(Files.readAllLines(Path.of(files[0]))));
+    List<String> entries = Files.readAllLines(Path.of(arguments[1]));
+    Files.write(Path.of(arguments[2]), outcomes(Integer.parseInt(arguments[0]), entries));
   }
 
   /** For each entry its result, events and charges, and now and then a checksum of all rows. */
-  static List<String> outcomes(List<String> entries) {
-    Replay replay = new Replay();
+  static List<String> outcomes(int level, List<String> entries) {
+    Replay replay = new Replay(level);
     List<String> outcomes = new ArrayList<>();
     for (int index = 1; index <= entries.size(); index++) {
       outcomes.add(

@@ -146,6 +146,9 @@ class RollingUpgradeIT {
         new CommandsHere(cluster).run("admin databases pin " + CrossNodeCalls.DATABASE).ok();
         crossNodeCalls = Optional.of(calls);
       }
+      if (release.level >= FeatureLevel.RELEASE_1_2) {
+        calls.addLevelEight(cluster);
+      }
       startClients(cluster, running);
       upgradeBySnapshots(cluster, running);
       int leader = cluster.awaitLeader("data-0");

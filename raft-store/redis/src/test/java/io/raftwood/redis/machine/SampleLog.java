@@ -1,8 +1,11 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.backup.RestoreMachine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
@@ -92,7 +95,9 @@ public final class SampleLog {
 
   private SampleLog(int level) {
     this.level = level;
-    redis = new InMemoryRedis(level);
+    redis =
+        new InMemoryRedis(
+            level, new EvictionMachine(), new RestoreMachine(List.of(new RecordArchive())));
     limitWork(StorePolicy.DEFAULT_WORK_MAX);
     entries.add(EntryCodec.encode(0, List.of(new KernelCommand.RaiseLevel(level).toCommand())));
     redis.onEntry(entries::add);
@@ -103,6 +108,9 @@ public final class SampleLog {
    */
   public static List<Bytes> entries(int level, long seed, int count) {
     SampleLog log = new SampleLog(level);
+    if (Feature.ATOMIC_FLUSH.isEnabledAt(level)) {
+      new SampleDatabases(log.redis).run();
+    }
     SplittableRandom random = new SplittableRandom(seed);
     List<Supplier<List<Bytes>>> kinds =
         new ArrayList<>(
@@ -118,6 +126,10 @@ public final class SampleLog {
         log.sendRandom(random, new GenericCalls(random, calls.template())::next, count / 3);
       }
       log.dumpAndRestore();
+    }
+    if (Feature.KEPT_SCRIPTS.isEnabledAt(level)) {
+      log.displaceScripts();
+      log.repeatLookups();
     }
     // A low limit ends the endless scripts sooner. Where it must be ignored, a high one would show.
     log.limitWork(Feature.WORK_MAX.isEnabledAt(level) ? 384L << 20 : 4L << 30);
@@ -172,6 +184,31 @@ public final class SampleLog {
       List<Bytes> restore = new ArrayList<>(words("restore", "restored by " + write, "0"));
       restore.add(DumpPayload.decode(payload, bytes -> {}));
       send(restore);
+    }
+  }
+
+  /** More texts than a group stores, of which every third is used again. */
+  private void displaceScripts() {
+    for (int i = 0; i < 40; i++) {
+      List<Bytes> script = words("eval", "return " + i + " --" + MIB.substring(1 << 15), "0");
+      send(script);
+      if (i % 3 == 0) {
+        send(script);
+      }
+    }
+  }
+
+  /** More heads, and longer ones, than a command memoizes; and listings of an empty database. */
+  private void repeatLookups() {
+    String twice = "for r = 1, 2 do for i = 1, 300 do %s end end";
+    for (String call :
+        List.of(
+            "redis.call('hset', 'memo' .. i, r, i)",
+            "redis.call('append', 'memo-string' .. i % 20, string.rep('x', 70))")) {
+      send(words("eval", twice.formatted(call), "0"));
+    }
+    for (String listing : List.of("'keys', 'a*'", "'scan', 0", "'randomkey'", "'flushdb'")) {
+      send(words("eval", "redis.call('select', 9) return redis.call(" + listing + ")", "0"));
     }
   }
 
