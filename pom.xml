@@ -32,31 +32,31 @@
     <fastjson2.version>2.0.67</fastjson2.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jboss-logging.version>3.6.2.Final</jboss-logging.version>
+    <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <jctools.version>4.0.7</jctools.version>
     <jraft.version>1.4.1</jraft.version>
-    <logback.version>1.5.38</logback.version>
-    <lz4.version>1.15.0</lz4.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.17.1</lz4.version>
     <metrics.version>4.2.40</metrics.version>
     <!-- Not 4.2: bolt cannot do mutual TLS with it (4.2 verifies host names and bolt passes none). -->
     <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.6</jline.version>
-    <!-- Newest that resolves: of 1.5.1 to 1.10.0 one or another artifact is missing from Maven Central. -->
-    <prometheus.version>1.5.0</prometheus.version>
+    <jline.version>3.30.17</jline.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <!-- Not 4.x: JRaft's generated code is older than protobuf 22. -->
     <protobuf.version>3.25.9</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <!-- Every release that a cluster may roll back to must open its files: .ci/release upgrade. -->
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <undertow.version>2.4.4.Final</undertow.version>
 
     <!-- Test. -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
 
     <!-- Plugins. -->
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
@@ -304,7 +304,7 @@
         <artifactId>undertow-core</artifactId>
         <version>${undertow.version}</version>
       </dependency>
-      <!-- Not used by us: Undertow's own dependencies disagree on it; the version undertow-core asks for. -->
+      <!-- Not used by us: Undertow's own dependencies disagree on it. -->
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>

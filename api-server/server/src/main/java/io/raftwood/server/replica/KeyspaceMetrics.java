@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricFamilyDescriptor;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvLimits;
@@ -63,8 +64,9 @@ public final class KeyspaceMetrics implements MultiCollector {
   }
 
   @Override
-  public List<String> getPrometheusNames() {
-    return List.of(KEYS, LAG);
+  public List<MetricFamilyDescriptor> getMetricFamilyDescriptors() {
+    return List.of(
+        MetricFamilyDescriptor.gauge(KEYS).build(), MetricFamilyDescriptor.gauge(LAG).build());
   }
 
   @Override
