@@ -6,7 +6,11 @@ import java.util.function.Supplier;
 
 /** Waits for conditions with deadlines. */
 public final class Await {
-  private static final long POLL_NANOS = 20_000_000;
+  private static final long POLL_NANOS_MIN = 20_000_000;
+  private static final long POLL_NANOS_MAX = 250_000_000;
+
+  /** A poll can cost the nodes 20 ms of CPU, so the pause grows to this part of the wait so far. */
+  private static final int POLL_DIVISOR = 8;
 
   /** For machines that are busy with something else: each limit times this. */
   private static final int PATIENCE = TestSettings.number("patience", 1);
@@ -27,7 +31,8 @@ public final class Await {
    */
   public static void until(
       String what, Duration limit, Condition condition, Supplier<String> diagnosis) {
-    long deadline = System.nanoTime() + PATIENCE * limit.toNanos();
+    long begin = System.nanoTime();
+    long deadline = begin + PATIENCE * limit.toNanos();
     Exception last = null;
     do {
       try {
@@ -37,7 +42,8 @@ public final class Await {
       } catch (Exception e) {
         last = e;
       }
-      pause(POLL_NANOS);
+      long backOff = (System.nanoTime() - begin) / POLL_DIVISOR;
+      pause(Math.max(POLL_NANOS_MIN, Math.min(backOff, POLL_NANOS_MAX)));
     } while (System.nanoTime() - deadline < 0);
     throw new AssertionError("not within " + limit + ": " + what + "\n" + diagnosis.get(), last);
   }

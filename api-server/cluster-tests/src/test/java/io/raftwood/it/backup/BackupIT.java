@@ -6,7 +6,8 @@ import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.it.Await;
 import io.raftwood.it.CliProcess;
 import io.raftwood.it.ClusterSpec;
-import io.raftwood.it.ProcessCluster;
+import io.raftwood.it.CommandsHere;
+import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,18 +48,18 @@ class BackupIT {
     Path backup = directory.resolve("all.backup");
     Map<String, Long> still;
     long acknowledged;
-    try (ProcessCluster source = cluster("source", 3, 2)) {
-      say("import", CliProcess.run(source, directory, "import", lines.toString()));
+    try (EmbeddedCluster source = cluster("source", 3, 2)) {
+      run(source, "import " + lines);
       change(source);
       try (BackupLoad load = new BackupLoad(source)) {
         load.awaitWrites(50);
         acknowledged = load.writes();
-        say("save", CliProcess.run(source, directory, "backup", "save", backup.toString()));
+        CliProcess.run(source, directory, "backup", "save", backup.toString()).ok();
         TestSettings.say(TEST, "writes before and meanwhile: " + load.writes());
         assertThat(load.writes()).isGreaterThan(acknowledged);
       }
       still = export(source, "source").still();
-      say("inspect", CliProcess.run(source, directory, "backup", "inspect", backup.toString()));
+      run(source, "backup inspect " + backup);
       refusesDamage(source, backup, seed);
     }
     Exported one = restored("one", 1, 1, backup);
@@ -70,15 +71,15 @@ class BackupIT {
     assertThat(spread.all()).isEqualTo(one.all());
   }
 
-  private ProcessCluster cluster(String name, int nodes, int groups) throws IOException {
+  private EmbeddedCluster cluster(String name, int nodes, int groups) throws IOException {
     ClusterSpec three = ClusterSpec.calm();
     Path home = Files.createDirectory(directory.resolve(name));
-    return ProcessCluster.start(
+    return EmbeddedCluster.start(
         new ClusterSpec(nodes, groups, three.settings(), three.environments(), false), home);
   }
 
   /** Versions that went on, a tree that has been split and merged, properties of its nodes. */
-  private static void change(ProcessCluster source) throws IOException {
+  private static void change(EmbeddedCluster source) throws IOException {
     try (HustdbClient client = source.client(0, TIMEOUT)) {
       for (int i = 0; i < 400; i += 4) {
         ok(client, "/put?key=key-" + i + "&val=second");
@@ -96,7 +97,7 @@ class BackupIT {
     assertThat(client.request("POST", target, NO_BODY).status()).as(target).isEqualTo(200);
   }
 
-  private void refusesDamage(ProcessCluster cluster, Path backup, long seed) throws Exception {
+  private void refusesDamage(EmbeddedCluster cluster, Path backup, long seed) throws Exception {
     byte[] bytes = Files.readAllBytes(backup);
     SplittableRandom random = new SplittableRandom(seed);
     Path damaged = directory.resolve("damaged");
@@ -105,45 +106,39 @@ class BackupIT {
       bytes[at] ^= 4;
       Files.write(damaged, bytes);
       bytes[at] ^= 4;
-      CliProcess.Ending refused =
-          CliProcess.run(cluster, directory, "backup", "restore", damaged.toString());
-      assertThat(refused.exitCode()).as(refused.text()).isEqualTo(1);
-      assertThat(refused.text()).contains("is not a complete backup");
+      CommandsHere.Ending refused = new CommandsHere(cluster).run("backup restore " + damaged);
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(1);
+      assertThat(refused.err()).contains("is not a complete backup");
     }
-    CliProcess.Ending full =
-        CliProcess.run(cluster, directory, "backup", "restore", backup.toString());
+    CommandsHere.Ending full = new CommandsHere(cluster).run("backup restore " + backup);
     assertThat(full.exitCode()).isEqualTo(1);
-    assertThat(full.text()).contains("can only be restored into a new cluster");
+    assertThat(full.err()).contains("can only be restored into a new cluster");
   }
 
   private Exported restored(String name, int nodes, int groups, Path backup) throws Exception {
-    try (ProcessCluster target = cluster(name, nodes, groups)) {
-      say(
-          "restore into " + nodes + " nodes, " + groups + " groups",
-          CliProcess.run(target, directory, "backup", "restore", backup.toString()));
+    try (EmbeddedCluster target = cluster(name, nodes, groups)) {
+      run(target, "backup restore " + backup);
       Exported exported = export(target, name);
       // A replica that is asked while it is busy says that it cannot tell.
       Await.until(
           "equal replicas",
           LIMIT,
-          () -> CliProcess.run(target, directory, "admin", "check").exitCode() == 0,
+          () -> new CommandsHere(target).run("admin check").exitCode() == 0,
           target::logs);
       return exported;
     }
   }
 
-  private Exported export(ProcessCluster cluster, String name) throws Exception {
+  private Exported export(EmbeddedCluster cluster, String name) throws Exception {
     Path file = directory.resolve(name + ".jsonl");
-    say(
-        "export of " + name,
-        CliProcess.run(cluster, directory, "export", file.toString(), "--structure"));
+    run(cluster, "export " + file + " --structure");
     return Exported.read(file);
   }
 
-  private static void say(String what, CliProcess.Ending ending) {
-    String text = ending.ok().strip();
-    String last = text.substring(text.lastIndexOf('\n') + 1);
-    TestSettings.say(TEST, String.format("%s: %.1f s; %s", what, ending.seconds(), last));
+  private static void run(EmbeddedCluster cluster, String command) {
+    CommandsHere.Ending ending = new CommandsHere(cluster).run(command);
+    String text = (ending.ok() + ending.err()).strip();
+    TestSettings.say(TEST, text.substring(text.lastIndexOf('\n') + 1));
   }
 
   /**

@@ -6,7 +6,8 @@ import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.it.Await;
 import io.raftwood.it.CliProcess;
 import io.raftwood.it.ClusterSpec;
-import io.raftwood.it.ProcessCluster;
+import io.raftwood.it.CommandsHere;
+import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.TestSettings;
 import io.raftwood.it.backup.ImportedLines;
 import java.io.IOException;
@@ -42,10 +43,9 @@ class ImportIT {
         Files.readAllLines(lines).stream()
             .map(line -> line.replaceAll(",\"expires\":[0-9]+", ""))
             .toList());
-    try (ProcessCluster source = cluster("source", 2, true);
-        ProcessCluster target = cluster("target", 1, false)) {
-      CliProcess.Ending filled = CliProcess.run(source, directory, "import", lines.toString());
-      TestSettings.say(TEST, String.format("%.1f s: %s", filled.seconds(), filled.ok().strip()));
+    try (EmbeddedCluster source = cluster("source", 2, true);
+        EmbeddedCluster target = cluster("target", 1, false)) {
+      new CommandsHere(source).run("import " + lines).ok();
       Path state = directory.resolve("state");
       String[] arguments = {
         "import", "--from-hustdb", CliProcess.endpoints(source), "--state", state.toString()
@@ -67,15 +67,15 @@ class ImportIT {
     }
   }
 
-  private ProcessCluster cluster(String name, int groups, boolean strict) throws IOException {
+  private EmbeddedCluster cluster(String name, int groups, boolean strict) throws IOException {
     ClusterSpec three = ClusterSpec.threeNodes();
     ClusterSpec one = new ClusterSpec(1, groups, three.settings(), three.environments(), false);
     ClusterSpec spec = strict ? one.with("hustdb.strict", "true") : one;
-    return ProcessCluster.start(spec, Files.createDirectory(directory.resolve(name)));
+    return EmbeddedCluster.start(spec, Files.createDirectory(directory.resolve(name)));
   }
 
   /** The number of keys on the cluster's node. */
-  private static long keys(ProcessCluster cluster) throws IOException {
+  private static long keys(EmbeddedCluster cluster) throws IOException {
     try (HustdbClient client = cluster.client(0, TIMEOUT)) {
       String stat = client.request("GET", "/stat?peer=0", new byte[0]).text();
       return Long.parseLong(stat.replaceFirst(".*?\"count\":([0-9]+).*", "$1"));
@@ -83,9 +83,9 @@ class ImportIT {
   }
 
   /** All lines but for the revisions, which are each cluster's own. */
-  private List<String> export(ProcessCluster cluster, String name) throws Exception {
+  private List<String> export(EmbeddedCluster cluster, String name) throws Exception {
     Path file = directory.resolve(name + "-export.jsonl");
-    CliProcess.run(cluster, directory, "export", file.toString()).ok();
+    new CommandsHere(cluster).run("export " + file).ok();
     return Files.readAllLines(file).stream()
         .map(line -> line.replaceFirst(",\"revision\":[0-9]+", ""))
         .toList();

@@ -6,25 +6,28 @@ import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
+import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlainHttp;
-import io.raftwood.it.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The positions in the audit log's line bring back what a flush has deleted, and nothing later. */
-class UndoFlushIT {
+@Tag("cluster")
+@Tag("long")
+class UndoFlushTest {
   private static final int KEYS = 50;
   private static final String SCRIPT = "EVAL \"return redis.call('flushdb')\" 0";
   private static final String MULTI = "MULTI\nFLUSHDB\nEXEC";
 
   @TempDir Path directory;
 
-  private ProcessCluster cluster;
+  private EmbeddedCluster cluster;
   private CommandsHere commands;
   private int node;
 
@@ -35,7 +38,7 @@ class UndoFlushIT {
             .withDataGroups(2)
             .with("history.retention", "1h")
             .with("log.level", "error");
-    try (ProcessCluster started = ProcessCluster.start(spec, directory)) {
+    try (EmbeddedCluster started = EmbeddedCluster.start(spec, directory)) {
       cluster = started;
       commands = new CommandsHere(cluster);
       commands.run("admin databases pin 4 --group data-1").ok();
@@ -90,7 +93,7 @@ class UndoFlushIT {
 
   private String lastFlush() {
     List<String> lines =
-        cluster.node(node).logLines().stream()
+        cluster.node(0).logLines().stream()
             .filter(line -> line.contains("AuditLog: action=flush"))
             .toList();
     return lines.get(lines.size() - 1);
