@@ -1,5 +1,6 @@
 package io.raftwood.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -42,6 +43,16 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final int INSTANCE_FIELDS_MAX = 15;
 
+  private static final String[] ADAPTERS = {
+    "io.raftwood.raft.jraft..",
+    "io.raftwood.storage.rocksdb..",
+    "io.raftwood.storage.log..",
+    "io.raftwood.peer.tls.."
+  };
+
+  private static final DescribedPredicate<JavaClass> ASSEMBLY =
+      DescribedPredicate.describe("assemble a node", Layers::assemblesANode);
+
   /** What every replica must compute alike, from the entry and the batch alone. */
   private static final DescribedPredicate<JavaClass> DETERMINISTIC =
       resideInAnyPackage(
@@ -62,9 +73,17 @@ class ArchitectureTest {
           .or(HasName.Predicates.name("io.raftwood.raft.apply.EntryApplier").forSubtype())
           .as("machines and the EntryApplier");
 
+  @ArchTest static final ArchRule layersImportOnlyDownwards = classes().should(new Layers());
+
+  /** Everything else reaches consensus and storage through their ports. */
   @ArchTest
-  static final ArchRule packagesImportOnlyWhatTheTableAllows =
-      classes().should(new PackageImports());
+  static final ArchRule onlyTheAssemblyKnowsTheAdapters =
+      noClasses()
+          .that(not(resideInAnyPackage(ADAPTERS)))
+          .and(not(ASSEMBLY))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(ADAPTERS);
 
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =
@@ -97,6 +116,14 @@ class ArchitectureTest {
           "io.raftwood.server.http..",
           "io.raftwood.server.client.port",
           "io.raftwood.bench.floor");
+
+  @ArchTest
+  static final ArchRule theOtherLibrariesAreConfined =
+      CompositeArchRule.of(confined("com.google.protobuf..", "io.raftwood.raft.jraft.."))
+          .and(confined("io.netty..", "io.raftwood.raft.jraft..", "io.raftwood.peer.tls"))
+          .and(confined("net.jpountz..", "io.raftwood.kv.row", "io.raftwood.storage.log"))
+          .and(confined("ch.qos.logback..", "io.raftwood.server.log"))
+          .and(confined("org.yaml..", "io.raftwood.server.config", "io.raftwood.cli"));
 
   @ArchTest
   static final ArchRule fastjsonIsConfined =
