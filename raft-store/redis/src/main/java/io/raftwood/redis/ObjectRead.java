@@ -30,7 +30,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
 
     @Override
     public boolean isShort() {
-      return fields.size() <= FEW;
+      return fields.size() <= RedisLimits.FEW_KEYS;
     }
 
     @Override
@@ -57,7 +57,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
 
     @Override
     public boolean isShort() {
-      return elements.size() <= FEW;
+      return elements.size() <= RedisLimits.FEW_KEYS;
     }
 
     @Override

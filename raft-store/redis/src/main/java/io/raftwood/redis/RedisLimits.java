@@ -16,7 +16,7 @@ public final class RedisLimits {
   public static final int CALL_BYTES_MAX =
       KvLimits.FIRST_VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
 
-  /** Reading up to this many keys is fast enough for an I/O thread. */
+  /** Looking up this many keys, or elements of one key, is fast enough for an I/O thread. */
   public static final int FEW_KEYS = 64;
 
   /** Up to this many keys are read without a snapshot, which would bypass the row cache. */

@@ -111,9 +111,6 @@ public sealed interface RedisRead extends RedisCommand {
 
   /** A read of the elements of objects: an {@link ObjectRead} or {@link SortedSetRead}. */
   non-sealed interface OfObjects extends RedisRead {
-    /** Reading up to this many elements counts as short. */
-    int FEW = 64;
-
     /**
      * Whether the read needs only a few point lookups, whatever is stored. Other reads are first
      * tried as {@link IfShort}.

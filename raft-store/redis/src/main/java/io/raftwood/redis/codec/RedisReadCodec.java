@@ -28,9 +28,6 @@ public final class RedisReadCodec {
   private static final int INSPECT = 5;
   private static final int IF_SHORT = 6;
 
-  /** Reading more keys is too slow for an I/O thread. */
-  private static final int SHORT_KEYS_MAX = 64;
-
   private static final Trait[] TRAITS = Trait.values();
   private static final RedisRead.Handler<ByteWriter> ENCODER = new Encoder();
 
@@ -82,7 +79,7 @@ public final class RedisReadCodec {
       }
       ByteReader reader = new ByteReader(bytes);
       reader.u16();
-      return reader.varint() > SHORT_KEYS_MAX;
+      return reader.varint() > RedisLimits.FEW_KEYS;
     } catch (MalformedBytesException e) {
       return false;
     }
