@@ -5,7 +5,6 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.StreamPart;
 import java.time.Instant;
@@ -72,7 +71,10 @@ record TimeShift(Map<String, Long> leads) {
               item.modRevision(),
               earlier(item.expiryMillis(), lead),
               item.element(),
-              item.type() == ObjectType.STREAM ? streamValue(item, lead) : item.value(),
+              switch (item.type()) {
+                case HASH, SET, SORTED_SET, LIST -> item.value();
+                case STREAM -> streamValue(item, lead);
+              },
               earlier(item.fieldExpiryMillis(), lead))
           .encode();
     }

@@ -8,6 +8,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +136,8 @@ final class KvRedisCommand extends RecordCommands {
       }
       throw missing(name, options);
     }
-    RedisElements elements = new RedisElements(keys, found);
+    ObjectType type = ObjectType.of(found.type()).orElseThrow(() -> newer(found.type()));
+    RedisElements elements = new RedisElements(keys, name, type);
     while (left > 0 && elements.hasNext()) {
       left -= print(session, elements.next(), left);
     }
@@ -173,6 +175,11 @@ final class KvRedisCommand extends RecordCommands {
       throw CommandFailedException.usage("--db: " + options.database + " is not within 0..15");
     }
     return new RedisKeys(session::send, options.database);
+  }
+
+  private static CommandFailedException newer(String type) {
+    return new CommandFailedException(
+        ExitCode.FAILED, "this version cannot show a " + type + ": use that of the nodes");
   }
 
   private static CommandFailedException missing(Bytes name, DatabaseOptions options) {

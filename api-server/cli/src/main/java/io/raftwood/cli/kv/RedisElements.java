@@ -2,6 +2,7 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.Cell;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,16 +13,18 @@ final class RedisElements {
   private static final int PAGE = 500;
 
   private final RedisKeys keys;
-  private final RedisKeys.Key key;
+  private final Bytes key;
+  private final ObjectType type;
   private int count = PAGE;
   private long index;
   private String cursor = "0";
   private String from = "-";
   private boolean more = true;
 
-  RedisElements(RedisKeys keys, RedisKeys.Key key) {
+  RedisElements(RedisKeys keys, Bytes key, ObjectType type) {
     this.keys = keys;
     this.key = key;
+    this.type = type;
   }
 
   boolean hasNext() {
@@ -37,29 +40,28 @@ final class RedisElements {
       reply = keys.read(command());
     }
     List<RedisReply> parts = parts(RedisKeys.checked(reply));
-    return switch (key.type()) {
-      case "hash" -> rows(scanned(parts), "field", "value");
-      case "set" -> rows(scanned(parts), "member");
-      case "zset" -> advanced(rows(parts, "member", "score"));
-      case "list" -> advanced(rows(parts, "value"));
-      default -> entries(parts);
+    return switch (type) {
+      case HASH -> rows(scanned(parts), "field", "value");
+      case SET -> rows(scanned(parts), "member");
+      case SORTED_SET -> advanced(rows(parts, "member", "score"));
+      case LIST -> advanced(rows(parts, "value"));
+      case STREAM -> entries(parts);
     };
   }
 
   private List<Bytes> command() {
     String last = "" + (index + count - 1);
-    return switch (key.type()) {
-      case "hash" -> command("HSCAN", cursor, "COUNT", "" + count);
-      case "set" -> command("SSCAN", cursor, "COUNT", "" + count);
-      case "zset" -> command("ZRANGE", "" + index, last, "WITHSCORES");
-      case "list" -> command("LRANGE", "" + index, last);
-      default -> command("XRANGE", from, "+", "COUNT", "" + count);
+    return switch (type) {
+      case HASH -> command("HSCAN", cursor, "COUNT", "" + count);
+      case SET -> command("SSCAN", cursor, "COUNT", "" + count);
+      case SORTED_SET -> command("ZRANGE", "" + index, last, "WITHSCORES");
+      case LIST -> command("LRANGE", "" + index, last);
+      case STREAM -> command("XRANGE", from, "+", "COUNT", "" + count);
     };
   }
 
   private List<Bytes> command(String name, String... arguments) {
-    return Stream.concat(
-            Stream.of(Bytes.utf8(name), key.name()), Stream.of(arguments).map(Bytes::utf8))
+    return Stream.concat(Stream.of(Bytes.utf8(name), key), Stream.of(arguments).map(Bytes::utf8))
         .toList();
   }
 

@@ -6,7 +6,6 @@ import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListIndex;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import java.util.regex.Pattern;
 
@@ -24,16 +23,30 @@ final class ElementLines {
   private ElementLines() {}
 
   static String of(int database, ElementItem item) {
-    if (item.type() == ObjectType.STREAM) {
-      return StreamLines.of(database, item);
-    }
-    JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().token());
-    line.put("key", item.object());
-    if (item.type() == ObjectType.LIST) {
-      line.put("index", ListIndex.index(item.element()));
-    } else {
-      line.put("element", item.element());
-    }
+    return switch (item.type()) {
+      case HASH -> named(database, item).put("value", item.value()).toString();
+      case SET -> named(database, item).toString();
+      case SORTED_SET ->
+          named(database, item).literal("score", text(ScoreValue.score(item.value()))).toString();
+      case LIST -> indexed(database, item).put("value", item.value()).toString();
+      case STREAM -> StreamLines.of(database, item);
+    };
+  }
+
+  private static JsonWriter named(int database, ElementItem item) {
+    return withMetadata(begin(database, item).put("element", item.element()), item);
+  }
+
+  private static JsonWriter indexed(int database, ElementItem item) {
+    return withMetadata(begin(database, item).put("index", ListIndex.index(item.element())), item);
+  }
+
+  private static JsonWriter begin(int database, ElementItem item) {
+    JsonWriter line = ItemLines.begin(ELEMENT, database);
+    return line.put("type", item.type().token()).put("key", item.object());
+  }
+
+  private static JsonWriter withMetadata(JsonWriter line, ElementItem item) {
     line.put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {
       line.put("expires", item.expiryMillis());
@@ -41,12 +54,7 @@ final class ElementLines {
     if (item.fieldExpiryMillis() != 0) {
       line.put(FIELD_EXPIRES, item.fieldExpiryMillis());
     }
-    if (item.type() == ObjectType.HASH || item.type() == ObjectType.LIST) {
-      line.put("value", item.value());
-    } else if (item.type() == ObjectType.SORTED_SET) {
-      line.literal("score", text(ScoreValue.score(item.value())));
-    }
-    return line.toString();
+    return line;
   }
 
   /** Writes infinities as strings, since JSON has no numbers for them. */

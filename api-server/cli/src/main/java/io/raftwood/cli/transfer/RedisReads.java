@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /**
@@ -71,7 +72,7 @@ final class RedisReads {
     List<List<Bytes>> calls = new ArrayList<>();
     types.forEach(
         (name, type) -> {
-          calls.add(command(type.map(RedisReads::countCommand).orElse("STRLEN"), name));
+          calls.add(command(type.map(ObjectType::sizeCommand).orElse("STRLEN"), name));
           if (type.isPresent()) {
             calls.add(command("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
           }
@@ -123,32 +124,18 @@ final class RedisReads {
     return types;
   }
 
-  private static String countCommand(ObjectType type) {
-    return switch (type) {
-      case HASH -> "HLEN";
-      case SET -> "SCARD";
-      case SORTED_SET -> "ZCARD";
-      case LIST -> "LLEN";
-      case STREAM -> "XLEN";
-    };
-  }
-
   private static List<Bytes> reading(RedisKey key, String cursor) {
     if (key.type().isEmpty()) {
       return command("GET", key.name());
     }
-    if (key.type().get() == ObjectType.LIST) {
-      return command(
-          "LRANGE", key.name(), cursor, Long.parseLong(cursor) + key.pieceElements() - 1);
-    }
-    String command =
-        switch (key.type().get()) {
-          case HASH -> "HSCAN";
-          case SET -> "SSCAN";
-          case SORTED_SET -> "ZSCAN";
-          case LIST, STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
-        };
-    return command(command, key.name(), cursor, "COUNT", key.pieceElements());
+    long count = key.pieceElements();
+    return switch (key.type().get()) {
+      case HASH -> command("HSCAN", key.name(), cursor, "COUNT", count);
+      case SET -> command("SSCAN", key.name(), cursor, "COUNT", count);
+      case SORTED_SET -> command("ZSCAN", key.name(), cursor, "COUNT", count);
+      case LIST -> command("LRANGE", key.name(), cursor, Long.parseLong(cursor) + count - 1);
+      case STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
+    };
   }
 
   private List<Bytes> expiry(RedisKey key) {
@@ -279,11 +266,13 @@ final class RedisReads {
           new Piece(key, expiryMillis, FIRST_CURSOR, Map.of(Bytes.EMPTY, source.bytes(content))));
     }
     List<RedisReply> page = source.parts(content);
-    if (key.type().get() == ObjectType.LIST) {
-      return pieceOfList(key, expiryMillis, Long.parseLong(cursor), page);
-    }
-    return values(key, source.parts(page.get(1)))
-        .map(values -> new Piece(key, expiryMillis, source.text(page.get(0)), values));
+    return switch (key.type().get()) {
+      case HASH -> pieceOfScan(key, expiryMillis, page, rest -> source.bytes(rest.next()));
+      case SET -> pieceOfScan(key, expiryMillis, page, rest -> Bytes.EMPTY);
+      case SORTED_SET -> pieceOfScan(key, expiryMillis, page, rest -> score(rest.next()));
+      case LIST -> pieceOfList(key, expiryMillis, Long.parseLong(cursor), page);
+      case STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
+    };
   }
 
   private long expiryMillis(long said) {
@@ -335,7 +324,13 @@ final class RedisReads {
     return Optional.of(new Piece(key, expiryMillis, next, values));
   }
 
-  private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> elements) {
+  /** {@code value} takes what follows an element's name. */
+  private Optional<Piece> pieceOfScan(
+      RedisKey key,
+      long expiryMillis,
+      List<RedisReply> page,
+      Function<Iterator<RedisReply>, Bytes> value) {
+    List<RedisReply> elements = source.parts(page.get(1));
     if (elements.stream().anyMatch(type -> isRefused(key.name(), type))) {
       return Optional.empty();
     }
@@ -346,18 +341,13 @@ final class RedisReads {
         position.leftOut(key.name(), LONG_VALUE);
         return Optional.empty();
       }
-      values.put(
-          element,
-          switch (key.type().orElseThrow()) {
-            case HASH, LIST, STREAM -> source.bytes(rest.next());
-            case SET -> Bytes.EMPTY;
-            case SORTED_SET -> score(source.bytes(rest.next()));
-          });
+      values.put(element, value.apply(rest));
     }
-    return Optional.of(values);
+    return Optional.of(new Piece(key, expiryMillis, source.text(page.get(0)), values));
   }
 
-  private Bytes score(Bytes text) {
+  private Bytes score(RedisReply reply) {
+    Bytes text = source.bytes(reply);
     return ScoreValue.of(
         RedisDoubles.number(text)
             .orElseThrow(

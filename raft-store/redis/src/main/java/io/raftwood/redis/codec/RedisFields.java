@@ -7,6 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisLimits;
 import java.util.ArrayList;
@@ -127,10 +128,10 @@ final class RedisFields {
     return elements;
   }
 
-  /** Rejects lists and streams, whose commands are all generic. */
+  /** Rejects the later types, whose commands are all generic. */
   static ObjectType readType(ByteReader reader) {
     ObjectType type = readAnyType(reader);
-    if (type.isSequence()) {
+    if (type.level() > Feature.OBJECTS.level()) {
       throw new MalformedBytesException("an object of type " + type.number());
     }
     return type;

@@ -33,11 +33,7 @@ public final class DumpPayload {
 
   /** The payload of an object, whose {@code elements} come in the order of a backup. */
   public static Bytes ofObject(ObjectType type, Consumer<Consumer<RdbElement>> elements) {
-    try (ValueWriter writer =
-        ValueWriter.of(
-            type,
-            type == ObjectType.HASH ? RdbVersion.REDIS : RdbVersion.COMMON,
-            Optional.empty())) {
+    try (ValueWriter writer = ValueWriter.of(type, RdbVersion.COMMON, Optional.empty())) {
       elements.accept(writer::add);
       int encoding = writer.encoding();
       ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -83,7 +83,7 @@ final class ValueSink {
       case SET -> add(name(from), Bytes.EMPTY, 0);
       case HASH -> add(name(from), value(from), 0);
       case SORTED_SET -> addScored(name(from), score(from.next(StrictNumbers.TEXT_BYTES_MAX)));
-      case STREAM -> throw new IllegalArgumentException("a stream has parts");
+      default -> throw new IllegalArgumentException(type + " has a reader of its own");
     }
   }
 

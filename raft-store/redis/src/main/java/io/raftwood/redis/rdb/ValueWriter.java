@@ -8,11 +8,16 @@ import java.util.Optional;
  * Encodes one object from its elements, in the order of a backup. RDB has counts before what they
  * count, so nothing is written until all are known. Nothing is compressed.
  */
-sealed interface ValueWriter extends AutoCloseable permits CollectionWriter, StreamWriter {
+sealed interface ValueWriter extends AutoCloseable
+    permits CollectionWriter, HashWriter, StreamWriter {
   static ValueWriter of(ObjectType type, RdbVersion version, Optional<Path> spoolDirectory) {
-    return type == ObjectType.STREAM
-        ? new StreamWriter(version, spoolDirectory)
-        : new CollectionWriter(type, version, new Spool(spoolDirectory));
+    return switch (type) {
+      case HASH -> new HashWriter(version, new Spool(spoolDirectory));
+      case SET -> CollectionWriter.ofSet(new Spool(spoolDirectory));
+      case SORTED_SET -> CollectionWriter.ofSortedSet(new Spool(spoolDirectory));
+      case LIST -> CollectionWriter.ofList(new Spool(spoolDirectory));
+      case STREAM -> new StreamWriter(version, spoolDirectory);
+    };
   }
 
   void add(RdbElement element);

@@ -81,7 +81,7 @@ final class WholeKeys {
           IntStream.range(0, elements.size())
               .allMatch(i -> ListIndex.index(elements.get(i).element()) == i);
       case STREAM -> hasItsGroups(elements);
-      default -> true;
+      case HASH, SET, SORTED_SET -> true;
     };
   }
 

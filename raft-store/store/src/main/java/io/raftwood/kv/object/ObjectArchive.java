@@ -105,7 +105,7 @@ public final class ObjectArchive {
     return switch (found.type()) {
       case LIST -> ListArchive.take(new FoundList(found), object, last, page);
       case STREAM -> StreamArchive.take(found, object, last, page);
-      default ->
+      case HASH, SET, SORTED_SET ->
           found.isOrdered()
               ? takeInOrder(found, object, last, page)
               : takeElements(found, object, last, page);
@@ -181,7 +181,7 @@ public final class ObjectArchive {
           switch (item.type()) {
             case LIST -> ListArchive.put(new StoredList(object), rule, item);
             case STREAM -> StreamArchive.put(new StoredStream(context, object), rule, item);
-            default -> putElement(object, rule, item);
+            case HASH, SET, SORTED_SET -> putElement(object, rule, item);
           };
     }
     if (landing == Landing.WRITTEN) {

@@ -120,7 +120,11 @@ public record ObjectRow(
 
   ObjectRow renumbered(long next) {
     // The bands of a sorted set describe its tombstones.
-    Bytes kept = type == ObjectType.HASH ? detail : Bytes.EMPTY;
+    Bytes kept =
+        switch (type) {
+          case HASH -> detail;
+          case SET, SORTED_SET, LIST, STREAM -> Bytes.EMPTY;
+        };
     return new ObjectRow(
         type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, kept);
   }
@@ -140,9 +144,11 @@ public record ObjectRow(
   KeyRange sequence() {
     Bytes floor = tombstones.floor();
     Bytes from = ObjectKeys.row(number, ObjectKeys.ELEMENTS, floor);
-    return type == ObjectType.LIST
-        ? KeyRange.of(from, ObjectKeys.position(number, firstPosition() + size))
-        : KeyRange.of(from, ObjectKeys.order(number, ObjectKeys.ELEMENTS + 1));
+    return switch (type) {
+      case LIST -> KeyRange.of(from, ObjectKeys.position(number, firstPosition() + size));
+      case STREAM -> KeyRange.of(from, ObjectKeys.order(number, ObjectKeys.ELEMENTS + 1));
+      case HASH, SET, SORTED_SET -> throw new IllegalStateException(type + " is no sequence");
+    };
   }
 
   /** All its rows but the head. */

@@ -27,7 +27,7 @@ import java.util.function.BiConsumer;
  * object's number. A name is a key or an object, never both.
  *
  * <p>Changes of elements are complete with {@link #save}. An object without elements does not
- * exist, unless it is a stream.
+ * exist, unless its type {@linkplain ObjectType#mayBeEmpty allows it}.
  */
 public final class StoredObject {
   private static final int FORMAT = 1;
@@ -189,16 +189,20 @@ public final class StoredObject {
    * Like {@link #put(Bytes, Bytes)}; a hash's field gets an expiry in the future, or 0 for none.
    */
   public boolean put(Bytes element, Bytes value, long expiryMillis) {
-    return present.orElseThrow().type() == ObjectType.HASH
-        ? hash.put(element, value, expiryMillis)
-        : members().put(element, value);
+    return switch (present.orElseThrow().type()) {
+      case HASH -> hash.put(element, value, expiryMillis);
+      case SET, SORTED_SET -> members().put(element, value);
+      case LIST, STREAM -> throw new IllegalStateException("its elements have no names");
+    };
   }
 
   /** Removes an element of the object, which exists; returns whether there was one. */
   public boolean remove(Bytes element) {
-    return present.orElseThrow().type() == ObjectType.HASH
-        ? hash.remove(element)
-        : members().remove(element);
+    return switch (present.orElseThrow().type()) {
+      case HASH -> hash.remove(element);
+      case SET, SORTED_SET -> members().remove(element);
+      case LIST, STREAM -> throw new IllegalStateException("its elements have no names");
+    };
   }
 
   /** The members of the object, which exists and is a set or sorted set. */
@@ -256,7 +260,7 @@ public final class StoredObject {
       removeElements(present.get());
       present = Optional.empty();
     }
-    if (present.filter(row -> row.size() > 0 || row.type() == ObjectType.STREAM).isEmpty()) {
+    if (present.filter(row -> row.size() > 0 || row.type().mayBeEmpty()).isEmpty()) {
       forget();
       return;
     }
@@ -349,9 +353,9 @@ public final class StoredObject {
     }
   }
 
-  /** How many rows a stream has does not follow from its size. */
+  /** If it has more than its elements, its size does not tell how many rows it has. */
   private void removeElements(ObjectRow row) {
-    boolean few = row.size() <= REMOVED_AT_ONCE && row.type() != ObjectType.STREAM;
+    boolean few = row.size() <= REMOVED_AT_ONCE && !row.type().mayBeEmpty();
     if (!few || !context.budget().takeRemoved(row.size()) || !removeRows(row)) {
       ObjectPurge.ask(batch, row);
     }

@@ -2,6 +2,7 @@ package io.raftwood.server.http.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonWriter;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
@@ -13,9 +14,9 @@ import io.raftwood.redis.RedisRead.Trait;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.syntax.Arguments;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -27,15 +28,6 @@ final class KeyDescriptions {
 
   /** The revision is read first: a write guarded by it fails if any other trait is newer. */
   private static final List<Trait> TRAITS = List.of(Trait.REVISION, Trait.TYPE, Trait.MILLIS_LEFT);
-
-  private static final Map<String, String> SIZE_COMMANDS =
-      Map.of(
-          "string", "strlen",
-          "hash", "hlen",
-          "set", "scard",
-          "zset", "zcard",
-          "list", "llen",
-          "stream", "xlen");
 
   private final RedisStore store;
   private final Supplier<Bundle> bundles;
@@ -82,8 +74,7 @@ final class KeyDescriptions {
     List<Key> keys = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       int at = i * TRAITS.size();
-      if (traits.get(at + 1) instanceof RedisReply.Status type
-          && SIZE_COMMANDS.containsKey(type.text())) {
+      if (traits.get(at + 1) instanceof RedisReply.Status type && !type.text().equals("none")) {
         long revision = number(traits.get(at));
         keys.add(new Key(names.get(i), revision, type.text(), number(traits.get(at + 2))));
       }
@@ -102,8 +93,9 @@ final class KeyDescriptions {
   }
 
   private RedisCommand size(Key key) {
-    String command = SIZE_COMMANDS.get(key.type());
-    return CommandTable.parse(command, List.of(Bytes.utf8(command), key.name()), database)
+    Bytes command =
+        Bytes.utf8(ObjectType.of(key.type()).map(ObjectType::sizeCommand).orElse("STRLEN"));
+    return CommandTable.parse(Arguments.lower(command), List.of(command, key.name()), database)
         .orElseThrow();
   }
 

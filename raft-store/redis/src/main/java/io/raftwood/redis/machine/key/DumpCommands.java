@@ -9,7 +9,6 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListEnd;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
@@ -93,22 +92,26 @@ public final class DumpCommands {
         };
     return new RedisReply.Bulk(
         DumpPayload.ofObject(
-            object.type(), writer -> forEach(context, object, charge.andThen(writer))));
+            object.type(),
+            switch (object.type()) {
+              case HASH, SET, SORTED_SET, LIST -> out -> forEach(object, charge.andThen(out));
+              case STREAM -> out -> forEachPart(context, object, charge.andThen(out));
+            }));
   }
 
-  private static void forEach(
-      CommandContext context, FoundObject object, Consumer<RdbElement> action) {
-    if (object.type() == ObjectType.STREAM) {
-      StreamArchive.forEach(
-          object,
-          part -> {
-            if (part instanceof StreamPart.Entry entry) {
-              context.account().steps(STEPS_PER_STRING * entry.fields().size());
-            }
-            action.accept(new RdbElement(part.place().encode(), part.value()));
-          });
-      return;
-    }
+  private static void forEachPart(
+      CommandContext context, FoundObject stream, Consumer<RdbElement> action) {
+    StreamArchive.forEach(
+        stream,
+        part -> {
+          if (part instanceof StreamPart.Entry entry) {
+            context.account().steps(STEPS_PER_STRING * entry.fields().size());
+          }
+          action.accept(new RdbElement(part.place().encode(), part.value()));
+        });
+  }
+
+  private static void forEach(FoundObject object, Consumer<RdbElement> action) {
     try (Elements all = object.all()) {
       while (all.next()) {
         action.accept(new RdbElement(all.name(), all.value(), all.expiryMillis()));
@@ -193,12 +196,14 @@ public final class DumpCommands {
 
   /** Returns false if the object has that element already. */
   private static boolean add(ApplyContext context, StoredObject object, ElementItem item) {
-    if (item.type() == ObjectType.LIST) {
-      new StoredList(object).push(ListEnd.RIGHT, List.of(item.value()));
-      return true;
-    }
-    return item.type() == ObjectType.STREAM
-        ? StreamArchive.add(new StoredStream(context, object), item)
-        : object.put(item.element(), item.value(), item.fieldExpiryMillis());
+    return switch (item.type()) {
+      case HASH, SET, SORTED_SET ->
+          object.put(item.element(), item.value(), item.fieldExpiryMillis());
+      case LIST -> {
+        new StoredList(object).push(ListEnd.RIGHT, List.of(item.value()));
+        yield true;
+      }
+      case STREAM -> StreamArchive.add(new StoredStream(context, object), item);
+    };
   }
 }

@@ -30,7 +30,8 @@ public final class ObjectWriter extends HashWrites {
         switch (command.type()) {
           case HASH -> EventName.HDEL;
           case SET -> EventName.SREM;
-          default -> EventName.ZREM;
+          case SORTED_SET -> EventName.ZREM;
+          case LIST, STREAM -> throw new IllegalArgumentException("its elements have no names");
         };
     return remove(names().object(command.key(), command.type()), command.elements(), event);
   }
