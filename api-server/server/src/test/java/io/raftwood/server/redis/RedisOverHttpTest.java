@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.fixtures.ObjectSample;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code /redis}, {@code /redis/keys} and {@code /redis/describe} on the real state machines. */
 class RedisOverHttpTest {
@@ -89,6 +92,13 @@ class RedisOverHttpTest {
       cursor = page.getString("cursor");
     }
     return found;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aKeyOfEachTypeIsListedWithItsSize(ObjectType type) throws Exception {
+    run(new ObjectSample(type, 1).firstCall("k"));
+    assertThat(scan("type=" + type.token())).containsExactly("k " + type.token() + " 1 null");
   }
 
   @Test
