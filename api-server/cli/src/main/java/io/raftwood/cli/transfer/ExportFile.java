@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.transfer.state.TransferState;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

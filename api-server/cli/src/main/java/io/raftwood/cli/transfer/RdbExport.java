@@ -4,6 +4,8 @@ import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.transfer.cluster.RecordPages;
+import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
 import java.io.IOException;

@@ -1,0 +1,70 @@
+package io.raftwood.cli.transfer.cluster;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.ClusterReader;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.backup.GroupReader;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.tree.TreeMachine;
+import io.raftwood.tree.structure.TreeItem;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Reads each record and element of a group exactly once. If a node fails, the next one goes on
+ * where it stopped, provided that its view is the same; otherwise the cluster's reader starts over.
+ */
+public final class RecordPages implements ClusterReader.GroupTask {
+  private final String group;
+  private final TransferProgress pace;
+  private final ObjLongConsumer<Bytes> items;
+  private final Set<Long> revisions = new HashSet<>();
+  private Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+  private boolean trees;
+
+  private RecordPages(String group, TransferProgress pace, ObjLongConsumer<Bytes> items) {
+    this.group = group;
+    this.pace = pace;
+    this.items = items;
+  }
+
+  /**
+   * Gives the items of all groups to {@code items}, each with the time of its view.
+   *
+   * @return whether the cluster has trees, which are not read
+   */
+  public static boolean read(
+      ClusterReader cluster, TransferProgress pace, ObjLongConsumer<Bytes> items)
+      throws IOException {
+    boolean trees = false;
+    for (ClusterSummary.Group group : cluster.cluster().groups()) {
+      RecordPages pages = new RecordPages(group.name(), pace, items);
+      cluster.read(group, pages);
+      trees |= pages.trees;
+    }
+    return trees;
+  }
+
+  @Override
+  public void run(String node, GroupReader reader) {
+    revisions.add(reader.view().getLong("revision"));
+    if (revisions.size() > 1) {
+      throw ClusterReader.startingOver("the view of " + group + " is lost");
+    }
+    long clockMillis = reader.view().getLongValue("clockMillis");
+    cursor.ifPresent(
+        after -> reader.read(KvCommand.FAMILY, after, page -> take(page, clockMillis)));
+    trees = reader.firstPage(TreeMachine.FAMILY).items().stream().anyMatch(TreeItem::isTree);
+  }
+
+  private void take(ArchivePage page, long clockMillis) {
+    page.items().forEach(item -> items.accept(item, clockMillis));
+    cursor = page.next();
+    pace.passed(group, page.items().stream().mapToLong(Bytes::length).sum(), page.items().size());
+  }
+}

@@ -1,0 +1,99 @@
+package io.raftwood.cli.transfer.file;
+
+import io.raftwood.bytes.Sha256;
+import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.UnreadableTextException;
+import io.raftwood.cli.transfer.item.ExportedLine;
+import io.raftwood.cli.transfer.item.ImportItem;
+import io.raftwood.cli.transfer.source.ImportInput;
+import io.raftwood.json.MalformedJsonException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** The lines that {@code raftwood export} writes. */
+final class ExportLines implements ImportFile {
+  /** Fits the largest value with every byte written as a six-character JSON escape. */
+  private static final int LINE_BYTES_MAX = 7 * (32 << 20);
+
+  private final ImportInput input;
+  private final MessageDigest read = Sha256.newDigest();
+  private TextLines lines;
+
+  ExportLines(ImportInput input) {
+    this.input = input;
+    this.lines = new TextLines(input.content(), input.name(), LINE_BYTES_MAX);
+  }
+
+  @Override
+  public String places() {
+    return "lines";
+  }
+
+  @Override
+  public boolean isRedisAlone() {
+    return false;
+  }
+
+  @Override
+  public String digest() {
+    try {
+      return HexFormat.of().formatHex(((MessageDigest) read.clone()).digest());
+    } catch (CloneNotSupportedException e) {
+      throw new IllegalStateException("Java's own SHA-256 can be cloned", e);
+    }
+  }
+
+  @Override
+  public boolean beginsWith(long count, String digest) throws IOException {
+    seek(count);
+    return digest().equals(digest);
+  }
+
+  private void seek(long skipped) throws IOException {
+    if (lines.lines() > skipped) {
+      lines = new TextLines(input.again(), input.name(), LINE_BYTES_MAX);
+      read.reset();
+    }
+    Optional<String> line = Optional.of("");
+    while (lines.lines() < skipped && line.isPresent()) {
+      line = lines.next();
+      line.ifPresent(this::count);
+    }
+  }
+
+  private void count(String line) {
+    read.update((line + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public void read(long skipped, Visitor visitor) throws IOException {
+    seek(skipped);
+    long bytes = lines.bytes();
+    for (Optional<String> line = next(); line.isPresent(); line = next()) {
+      parse(line.get()).ifPresent(item -> visitor.item(lines.lines(), item));
+      count(line.get());
+      visitor.passed(lines.lines(), lines.bytes() - bytes);
+      bytes = lines.bytes();
+    }
+  }
+
+  private Optional<String> next() {
+    try {
+      return lines.next();
+    } catch (UnreadableTextException e) {
+      throw new InvalidLineException(e.getMessage(), e);
+    }
+  }
+
+  private Optional<ImportItem> parse(String text) {
+    try {
+      return text.isBlank() ? Optional.empty() : ExportedLine.read(text);
+    } catch (MalformedJsonException e) {
+      throw new InvalidLineException(
+          "line " + lines.lines() + " is not a valid export line: " + e.getMessage(), e);
+    }
+  }
+}

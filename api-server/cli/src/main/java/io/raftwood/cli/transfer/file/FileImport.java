@@ -1,0 +1,131 @@
+package io.raftwood.cli.transfer.file;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.transfer.cluster.ImportPosition;
+import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.item.ImportItem;
+import io.raftwood.cli.transfer.source.ImportInput;
+import java.io.IOException;
+
+/**
+ * The pass over a backup or an export that writes, with its checkpoints. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
+ */
+final class FileImport implements ImportFile.Visitor {
+  /** The checkpoint interval in places. A resumed run repeats no more, but for a whole key. */
+  private static final int STEP = 2000;
+
+  private final ImportFile file;
+  private final ImportSink sink;
+  private final ItemWriter writer;
+  private final TransferProgress pace;
+  private final ImportPosition position;
+
+  /** The number of places known to be imported. */
+  private long done;
+
+  private long visited;
+
+  FileImport(
+      ImportFile file,
+      ImportSink sink,
+      ItemWriter writer,
+      TransferProgress pace,
+      ImportPosition position) {
+    this.file = file;
+    this.sink = sink;
+    this.writer = writer;
+    this.pace = pace;
+    this.position = position;
+  }
+
+  /** Takes up the checkpoint of an earlier run, if any; returns how many places it skips. */
+  long resume(ImportInput input) throws IOException {
+    JSONObject begun = position.begun();
+    if (begun.isEmpty()) {
+      return 0;
+    }
+    long count = begun.getLongValue(file.places());
+    if (file.beginsWith(count, begun.getString("sha256"))) {
+      position.goOn(begun, file.places() + " 1 to " + count + " are");
+      done = count;
+      visited = count;
+      return count;
+    }
+    position.beginAnew("another file, or to this one before it was changed");
+    if (!input.isRepeatable()) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "%s cannot be read a second time; nothing was imported: delete %s and run the command again"
+              .formatted(input.name(), position.file()));
+    }
+    return 0;
+  }
+
+  /** Imports what is left. */
+  void run() throws IOException {
+    try {
+      file.read(done, this);
+    } catch (ImportFile.InvalidLineException e) {
+      sending(visited, sink::flush);
+      throw new CommandFailedException(ExitCode.FAILED, e.getMessage() + "; " + outcomeSoFar());
+    }
+    sending(visited, writer::endKey);
+    sending(visited, sink::flush);
+    position.done();
+  }
+
+  @Override
+  public void item(long number, ImportItem item) {
+    sending(number, () -> writer.add(item, this::stepIfDue));
+  }
+
+  @Override
+  public void passed(long number, long bytes) {
+    visited = number;
+    pace.passed("importing", bytes, 1);
+    sending(number, this::stepIfDue);
+  }
+
+  private void stepIfDue() {
+    if (visited - done >= STEP && writer.isBetweenKeys()) {
+      sink.flush();
+      position.reached(JSONObject.of(file.places(), visited, "sha256", file.digest()));
+      done = visited;
+    }
+  }
+
+  private String outcomeSoFar() {
+    if (visited == 0) {
+      return "nothing was imported";
+    }
+    long refused = sink.counts().refused();
+    return "the lines before it were imported"
+        + (writer.isBetweenKeys() ? "" : " up to their last key")
+        + (refused == 0 ? "" : ", except " + refused + " whose table is of another kind here")
+        + "; fix the line and run the import again";
+  }
+
+  /** Runs {@code send}, and adds the affected range to the message of a rejection. */
+  private void sending(long number, Runnable send) {
+    try {
+      send.run();
+    } catch (CommandFailedException e) {
+      if (e.exitCode() == ExitCode.UNKNOWN) {
+        // The usual advice is about an option that an import does not have.
+        throw new CommandFailedException(
+            e.exitCode(), e.token(), e.reason() + "\nRun the import again to resume.");
+      }
+      if (e.exitCode() != ExitCode.FAILED) {
+        throw e;
+      }
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          e.token(),
+          e.getMessage() + "\nThis affects " + file.places() + " " + (done + 1) + " to " + number);
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.raftwood.cli.transfer.file;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.transfer.cluster.DatabaseRoom;
+import io.raftwood.cli.transfer.cluster.ImportProbe;
+import io.raftwood.cli.transfer.cluster.ImportRule;
+import io.raftwood.cli.transfer.item.ImportItem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Finds out what an import would do, and changes nothing. It counts an object once, and judges
+ * expiry by this machine's clock. Methods throw {@link CommandFailedException}. Not thread-safe.
+ */
+final class ImportSurvey {
+  private static final int BATCH_KEYS = 2000;
+  private static final int BATCH_BYTES = 1 << 20;
+
+  private final CommandSession session;
+  private final ImportRule rule;
+  private final DatabaseRoom room;
+  private final UnfinishedKeys unfinished;
+  private final Consumer<String> conflicts;
+  private final List<Key> batch = new ArrayList<>();
+  private final Map<Integer, Long> growth = new TreeMap<>();
+  private Optional<ImportItem> previous = Optional.empty();
+  private long batchBytes;
+  private long absent;
+  private long existing;
+  private long expired;
+
+  /** A Redis key, a table's record or a tree's entry, without its value. */
+  private static final class Key {
+    private final String label;
+    private final ImportProbe probe;
+    private final boolean unfinished;
+    private final boolean string;
+    private long bytes;
+    private boolean live;
+
+    Key(ImportItem first, boolean unfinished) {
+      this.unfinished = unfinished;
+      string = first instanceof ImportItem.StringKey;
+      label = first.label();
+      probe = ImportProbe.of(first);
+    }
+  }
+
+  /** {@code conflicts} is told of each key that exists. */
+  ImportSurvey(
+      CommandSession session,
+      ImportRule rule,
+      DatabaseRoom room,
+      UnfinishedKeys unfinished,
+      Consumer<String> conflicts) {
+    this.session = session;
+    this.rule = rule;
+    this.room = room;
+    this.unfinished = unfinished;
+    this.conflicts = conflicts;
+  }
+
+  void add(ImportItem item) {
+    if (item instanceof ImportItem.TreeStart) {
+      return;
+    }
+    boolean first = previous.filter(item::continues).isEmpty();
+    if (first) {
+      if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
+        flush();
+      }
+      Key begun = new Key(item, unfinished.has(item));
+      batch.add(begun);
+      batchBytes += begun.label.length();
+    }
+    previous = Optional.of(item);
+    if (!item.isExpiredAt(System.currentTimeMillis())) {
+      Key key = batch.get(batch.size() - 1);
+      key.bytes += item instanceof ImportItem.OfKey part ? DatabaseRoom.bytes(part, !key.live) : 0;
+      key.live = true;
+    }
+  }
+
+  /** Completes the counts, after the last item. */
+  void flush() {
+    List<Key> live = batch.stream().filter(key -> key.live).toList();
+    expired += batch.size() - live.size();
+    Set<ImportProbe> found =
+        ImportProbe.found(session, live.stream().map(key -> key.probe).toList());
+    measureReplaced(live.stream().filter(key -> found.contains(key.probe)).toList());
+    for (Key key : live) {
+      boolean exists = !key.unfinished && found.contains(key.probe);
+      if (exists) {
+        existing++;
+        conflicts.accept(key.label);
+      } else {
+        absent++;
+      }
+      if (key.probe instanceof ImportProbe.OfKey name && !(exists && rule == ImportRule.KEEP)) {
+        growth.merge(
+            name.database(), room.growth(name.database(), name.name(), key.bytes), Long::sum);
+      }
+    }
+    batch.clear();
+    batchBytes = 0;
+  }
+
+  /** An export's elements are merged into their object, and may all be new to it. */
+  private void measureReplaced(List<Key> present) {
+    Map<Integer, List<Bytes>> names = new TreeMap<>();
+    for (Key key : present) {
+      boolean whole = key.string ? rule != ImportRule.KEEP : rule == ImportRule.REPLACE;
+      if (key.probe instanceof ImportProbe.OfKey name && (whole || key.unfinished)) {
+        names.computeIfAbsent(name.database(), database -> new ArrayList<>()).add(name.name());
+      }
+    }
+    names.forEach(room::replacing);
+  }
+
+  /** The bytes by which each database would grow at most. */
+  Map<Integer, Long> growth() {
+    return growth;
+  }
+
+  String summary() {
+    return absent
+        + " new, "
+        + existing
+        + " existing that "
+        + rule.forecast
+        + ", "
+        + expired
+        + " expired";
+  }
+}

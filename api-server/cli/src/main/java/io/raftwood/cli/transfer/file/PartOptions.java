@@ -1,0 +1,59 @@
+package io.raftwood.cli.transfer.file;
+
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.transfer.cluster.ImportRule;
+import io.raftwood.cli.transfer.source.SourceOptions;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options of an import that only backups and exports have. */
+public final class PartOptions {
+  @Option(
+      names = "--table",
+      paramLabel = "NAME",
+      description = "Import this hustdb table of a backup or an export. Repeatable.")
+  private List<String> tables = List.of();
+
+  @Option(
+      names = "--tree",
+      paramLabel = "NAME",
+      description = "Import this tree of a backup or an export. Repeatable.")
+  private List<String> trees = List.of();
+
+  @Option(
+      names = "--keep-existing",
+      description = "Keep existing keys whole, whatever the versions in an export.")
+  private boolean keepExisting;
+
+  @Option(
+      names = "--dry-run",
+      description =
+          "Import nothing: count the keys of a backup or an export, and list those that exist.")
+  private boolean dryRun;
+
+  /** Refuses options that have no effect, or contradict {@code --overwrite}. */
+  public void requireFit(boolean backupOrExport, boolean overwrite) {
+    if (!backupOrExport && (keepExisting || dryRun || !tables.isEmpty() || !trees.isEmpty())) {
+      throw CommandFailedException.usage(
+          "--table, --tree, --keep-existing and --dry-run are for a backup or an export");
+    }
+    if (keepExisting && overwrite) {
+      throw CommandFailedException.usage("give either --keep-existing or --overwrite");
+    }
+  }
+
+  public ImportSelection selection(SourceOptions from) {
+    return new ImportSelection(from.selectedDatabases(), from.pattern(), tables, trees);
+  }
+
+  public ImportRule rule(boolean backup, boolean overwrite) {
+    if (backup || keepExisting) {
+      return overwrite ? ImportRule.REPLACE : ImportRule.KEEP;
+    }
+    return ImportRule.byItem(overwrite);
+  }
+
+  public boolean isDryRun() {
+    return dryRun;
+  }
+}

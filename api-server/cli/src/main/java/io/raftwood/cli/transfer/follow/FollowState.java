@@ -1,0 +1,113 @@
+package io.raftwood.cli.transfer.follow;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.follow.ClusterCalls;
+import io.raftwood.cli.follow.FollowDirectory;
+import io.raftwood.cli.follow.FollowScope;
+import io.raftwood.cli.follow.GroupCheckpoints;
+import io.raftwood.cli.follow.StreamPosition;
+import io.raftwood.cli.transfer.state.TransferState;
+import java.security.SecureRandom;
+import java.util.Map;
+
+/** What a follower keeps between its runs. Only {@link #saveHistory} is for another thread. */
+final class FollowState {
+  private static final String ID = "id";
+  private static final String WHAT = "what";
+  private static final String PHASE = "phase";
+  private static final String OFFSET = "offset";
+  private static final String SNAPSHOT = "snapshot";
+  private static final String DATABASE = "database";
+  private static final String INCOMPLETE = "incomplete";
+
+  /** The names are stored. */
+  enum Phase {
+    NEW,
+    COPYING,
+    FOLLOWING,
+    RELEASING,
+    DISCARDING
+  }
+
+  private final TransferState file;
+  private final TransferState history;
+  private final JSONObject json;
+
+  /** Loads the state, which must be of the cluster and keys that {@code what} names. */
+  FollowState(FollowDirectory directory, String what) {
+    file = new TransferState(directory.state());
+    history = new TransferState(directory.path().resolve("history"));
+    json = file.load();
+    json.putIfAbsent(ID, Long.toHexString(new SecureRandom().nextLong()));
+    json.putIfAbsent(PHASE, Phase.NEW.name());
+    json.putIfAbsent(WHAT, what);
+    // An upper bound, for the state of version 1.1.0.
+    json.putIfAbsent(SNAPSHOT, json.getLongValue(OFFSET));
+    if (!what.equals(json.getString(WHAT))) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          directory.path()
+              + " belongs to another cluster, choice of databases or --match: repeat those, or give another --state");
+    }
+  }
+
+  String id() {
+    return json.getString(ID);
+  }
+
+  Phase phase() {
+    return Phase.valueOf(json.getString(PHASE));
+  }
+
+  void enter(Phase phase) {
+    json.put(PHASE, phase.name());
+    save();
+  }
+
+  /** All groups have the changes before it; some may have more. */
+  StreamPosition position() {
+    return new StreamPosition(json.getLongValue(OFFSET), json.getIntValue(DATABASE));
+  }
+
+  long snapshotOffset() {
+    return json.getLongValue(SNAPSHOT);
+  }
+
+  void beginAt(long snapshotOffset) {
+    json.put(SNAPSHOT, snapshotOffset);
+    advanceTo(new StreamPosition(snapshotOffset, 0));
+  }
+
+  void advanceTo(StreamPosition position) {
+    json.putAll(Map.of(OFFSET, position.offset(), DATABASE, position.database()));
+  }
+
+  /** Whether following was ended by force. */
+  boolean isIncomplete() {
+    return json.getBooleanValue(INCOMPLETE);
+  }
+
+  void markIncomplete() {
+    json.put(INCOMPLETE, true);
+  }
+
+  GroupCheckpoints checkpoints(ClusterCalls cluster, FollowScope scope) {
+    GroupCheckpoints checkpoints = new GroupCheckpoints(cluster, scope, id(), json);
+    save();
+    return checkpoints;
+  }
+
+  String history() {
+    return history.load().getOrDefault(ID, "?").toString();
+  }
+
+  void saveHistory(String id) {
+    history.saveDurably(JSONObject.of(ID, id));
+  }
+
+  void save() {
+    file.saveDurably(json);
+  }
+}

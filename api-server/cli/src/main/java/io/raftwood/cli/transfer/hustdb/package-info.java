@@ -1,0 +1,2 @@
+/** The import from a running hustdb. */
+package io.raftwood.cli.transfer.hustdb;

@@ -1,0 +1,326 @@
+package io.raftwood.cli.transfer.item;
+
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.json.JsonMember;
+import io.raftwood.json.JsonObjectText;
+import io.raftwood.json.MalformedJsonException;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ListIndex;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.StreamPart;
+import io.raftwood.tree.model.TreeLimits;
+import java.math.BigDecimal;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A parsed export line, which may also be hand-written. Its content is taken exactly or rejected:
+ * methods throw {@link MalformedJsonException} with the reason.
+ */
+public final class ExportedLine {
+  private static final String BASE64_SUFFIX = "Base64";
+  private static final int DIGITS_MAX = 64;
+
+  /** The members allowed in a line of each kind. */
+  private static final Map<String, Set<String>> MEMBERS =
+      Map.of(
+          ItemLines.KEY,
+              Set.of("key", "version", "revision", "expires", "value", ItemLines.DATABASE),
+          ItemLines.FIELD, Set.of("table", "field", "version", "revision", "expires", "value"),
+          ItemLines.MEMBER, Set.of("table", "member", "version", "revision", "expires"),
+          ItemLines.SCORED, Set.of("table", "member", "version", "revision", "expires", "score"),
+          ItemLines.TREE,
+              Set.of(
+                  "tree",
+                  "root",
+                  "leafMax",
+                  "innerMax",
+                  "revision",
+                  "entries",
+                  "height",
+                  "nodes",
+                  "nextNode"),
+          ItemLines.ENTRY, Set.of("tree", "key", "version", "value"),
+          ElementLines.ELEMENT,
+              Set.of(
+                  "type",
+                  "key",
+                  "element",
+                  "index",
+                  "revision",
+                  "expires",
+                  ElementLines.FIELD_EXPIRES,
+                  "value",
+                  "score",
+                  ItemLines.DATABASE));
+
+  private static final Set<String> PASSED_OVER = Set.of("leaf", "inner", "property");
+
+  private final String kind;
+  private final Map<String, JsonMember> members;
+
+  private ExportedLine(String kind, Map<String, JsonMember> members) {
+    this.kind = kind;
+    this.members = members;
+  }
+
+  /** Parses a line into its item, if it has one that is imported. */
+  public static Optional<ImportItem> read(String text) {
+    return of(text).brought();
+  }
+
+  /** Parses a line, and rejects unknown members. */
+  static ExportedLine of(String text) {
+    Map<String, JsonMember> members = JsonMember.byName(JsonObjectText.members(text));
+    JsonMember kind = members.remove("kind");
+    if (kind == null) {
+      throw new MalformedJsonException("it has no kind");
+    }
+    ExportedLine line = new ExportedLine(kind.text(), members);
+    if (!PASSED_OVER.contains(line.kind)) {
+      line.requireKnown();
+    }
+    return line;
+  }
+
+  private Optional<ImportItem> brought() {
+    if (PASSED_OVER.contains(kind)) {
+      // An import rebuilds the structure from the entries, so the old nodes' properties are moot.
+      return Optional.empty();
+    }
+    if (kind.equals(ItemLines.TREE)) {
+      return Optional.of(new ImportItem.TreeStart(tree()));
+    }
+    if (kind.equals(ItemLines.ENTRY)) {
+      Bytes tree = tree();
+      Bytes key = text("key", 1, TreeLimits.KEY_BYTES_MAX);
+      Bytes value = text("value", 0, TreeLimits.VALUE_BYTES_MAX);
+      return Optional.of(new ImportItem.TreeEntry(tree, key, value));
+    }
+    int database = database();
+    if (kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)) {
+      return Optional.of(new ImportItem.Element(database, element()));
+    }
+    return Optional.of(ImportItem.of(database, record()));
+  }
+
+  /** Rejects unknown members, which may be misspelled ones. */
+  private void requireKnown() {
+    Set<String> known = MEMBERS.getOrDefault(kind, StreamLines.MEMBERS.get(kind));
+    if (known == null) {
+      throw new MalformedJsonException("kind '" + PrintableBytes.escaped(kind) + "' is unknown");
+    }
+    requireOnly(known);
+  }
+
+  private void requireOnly(Set<String> known) {
+    for (String name : members.keySet()) {
+      String plain =
+          name.endsWith(BASE64_SUFFIX)
+              ? name.substring(0, name.length() - BASE64_SUFFIX.length())
+              : name;
+      if (!known.contains(plain)) {
+        throw new MalformedJsonException(
+            "a line of kind " + kind + " has no member '" + PrintableBytes.escaped(name) + "'");
+      }
+    }
+  }
+
+  int database() {
+    return whole(ItemLines.DATABASE, 0, KvLimits.DATABASES - 1).orElse(0L).intValue();
+  }
+
+  private Bytes tree() {
+    return text("tree", 1, TreeLimits.TREE_ID_BYTES_MAX);
+  }
+
+  /** The line as a record; not for tree lines. */
+  RecordItem record() {
+    RecordId id = id();
+    long version = whole("version", 1, KvLimits.VERSION_MAX).orElse(1L);
+    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
+    return new RecordItem(id, version, 0, expires, value(id.kind()));
+  }
+
+  /** The line as an element of a Redis object. */
+  ElementItem element() {
+    if (StreamLines.MEMBERS.containsKey(kind)) {
+      return partOfStream();
+    }
+    String word = said("type").orElseThrow(() -> missing("type"));
+    ObjectType type =
+        ObjectType.of(word)
+            .orElseThrow(
+                () ->
+                    new MalformedJsonException(
+                        "type " + PrintableBytes.escaped(word) + " is unknown"));
+    Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
+    Bytes element =
+        type == ObjectType.LIST
+            ? ListIndex.of(whole("index", 0, ListIndex.MAX).orElseThrow(() -> missing("index")))
+            : bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
+    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
+    Bytes value =
+        switch (type) {
+          case HASH -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
+          case SET -> Bytes.EMPTY;
+          case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
+          case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
+          case STREAM -> throw new MalformedJsonException("a stream has lines of its own kinds");
+        };
+    return new ElementItem(type, key, 0, 0, expires, element, value, fieldExpiry(type));
+  }
+
+  private long fieldExpiry(ObjectType type) {
+    long millis = whole(ElementLines.FIELD_EXPIRES, 0, Long.MAX_VALUE).orElse(0L);
+    if (millis != 0 && type != ObjectType.HASH) {
+      throw new MalformedJsonException("only a hash has " + ElementLines.FIELD_EXPIRES);
+    }
+    return millis;
+  }
+
+  private ElementItem partOfStream() {
+    Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
+    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
+    StreamPart part = StreamLines.read(kind, this);
+    return new ElementItem(
+        ObjectType.STREAM, key, 0, 0, expires, part.place().encode(), part.value());
+  }
+
+  /** The objects in the array {@code name}, which have no other members than {@code known}. */
+  List<ExportedLine> objects(String name, Set<String> known) {
+    JsonMember array = Optional.ofNullable(members.get(name)).orElseThrow(() -> missing(name));
+    List<ExportedLine> objects =
+        JsonObjectText.objects(array).stream()
+            .map(object -> new ExportedLine(kind, JsonMember.byName(object)))
+            .toList();
+    objects.forEach(object -> object.requireOnly(known));
+    return objects;
+  }
+
+  private RecordId id() {
+    switch (kind) {
+      case ItemLines.KEY:
+        return RecordId.key(name(RecordKind.KEY));
+      case ItemLines.FIELD:
+        return RecordId.field(table(), name(RecordKind.HASH_FIELD));
+      case ItemLines.MEMBER:
+        return RecordId.member(table(), name(RecordKind.SET_MEMBER));
+      default:
+        return RecordId.scored(table(), name(RecordKind.SORTED_SET_MEMBER));
+    }
+  }
+
+  private Bytes name(RecordKind ofKind) {
+    return bytes(ItemLines.name(ofKind), 1, KvLimits.nameBytesMax(ofKind));
+  }
+
+  private Bytes table() {
+    Bytes table = bytes("table", 1, KvLimits.TABLE_BYTES_MAX);
+    if (!KvLimits.isTable(table.toUtf8())) {
+      throw new MalformedJsonException(
+          "invalid table name '"
+              + PrintableBytes.escaped(table)
+              + "': a table's name has letters, digits, '_', ':', '.' and braces");
+    }
+    return table;
+  }
+
+  private Bytes value(RecordKind ofKind) {
+    switch (ofKind) {
+      case SET_MEMBER:
+        return Bytes.EMPTY;
+      case SORTED_SET_MEMBER:
+        long score =
+            whole("score", Long.MIN_VALUE, Long.MAX_VALUE).orElseThrow(() -> missing("score"));
+        return new ByteWriter(Long.BYTES).u64(score).toBytes();
+      default:
+        return bytes("value", ofKind == RecordKind.KEY ? 0 : 1, KvLimits.VALUE_BYTES_MAX);
+    }
+  }
+
+  private static MalformedJsonException missing(String name) {
+    return new MalformedJsonException("there is no " + name);
+  }
+
+  /** The text of a member; empty if it is missing or null. */
+  private Optional<String> said(String name) {
+    JsonMember member = members.get(name);
+    if (member == null || member.kind() == JsonMember.Kind.NULL) {
+      return Optional.empty();
+    }
+    if (member.kind() == JsonMember.Kind.NESTED) {
+      throw new MalformedJsonException(name + " is not a string, number or boolean");
+    }
+    return Optional.of(member.text());
+  }
+
+  private Bytes text(String name, int least, int most) {
+    Bytes bytes = bytes(name, least, most);
+    if (bytes.text().isEmpty()) {
+      throw new MalformedJsonException(name + " is not UTF-8, which trees require");
+    }
+    return bytes;
+  }
+
+  Bytes bytes(String name, int least, int most) {
+    Optional<String> plain = said(name);
+    Optional<String> base64 = said(name + BASE64_SUFFIX);
+    if (plain.isPresent() && base64.isPresent()) {
+      throw new MalformedJsonException("both " + name + " and " + name + BASE64_SUFFIX);
+    }
+    Bytes bytes =
+        plain
+            .map(Bytes::utf8)
+            .or(() -> base64.map(text -> decoded(name, text)))
+            .orElseThrow(() -> missing(name));
+    if (bytes.length() < least) {
+      throw new MalformedJsonException(name + " is empty");
+    }
+    if (bytes.length() > most) {
+      throw new MalformedJsonException(name + " is longer than " + most + " bytes");
+    }
+    return bytes;
+  }
+
+  private static Bytes decoded(String name, String base64) {
+    try {
+      return Bytes.wrap(Base64.getDecoder().decode(base64));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedJsonException(name + BASE64_SUFFIX + " is not base64");
+    }
+  }
+
+  /** A whole number, however it is written: some programs say 3.0, or "3" in quotes. */
+  Optional<Long> whole(String name, long least, long most) {
+    return said(name)
+        .map(
+            text ->
+                exactly(text)
+                    .filter(value -> value >= least && value <= most)
+                    .orElseThrow(
+                        () ->
+                            new MalformedJsonException(
+                                "%s %s is not an integer within %d..%d"
+                                    .formatted(name, PrintableBytes.escaped(text), least, most))));
+  }
+
+  private static Optional<Long> exactly(String number) {
+    try {
+      return number.length() > DIGITS_MAX
+          ? Optional.empty()
+          : Optional.of(new BigDecimal(number).longValueExact());
+    } catch (ArithmeticException | NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.raftwood.cli.transfer.item;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.json.JsonWriter;
+import io.raftwood.kv.DatabaseItem;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.structure.TreeItem;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The export format: one JSON object per item and line. Bytes that are not UTF-8 are base64, and
+ * their name says so: {@code "value":"hello"}, but {@code "valueBase64":"/wA="}. Not thread-safe.
+ */
+public final class ItemLines {
+  /** {@code kind} of a key. */
+  static final String KEY = "key";
+
+  /** {@code kind} of a hash's field. */
+  static final String FIELD = "field";
+
+  /** {@code kind} of a set's member. */
+  static final String MEMBER = "member";
+
+  /** {@code kind} of a sorted set's member. */
+  static final String SCORED = "scored";
+
+  /** {@code kind} of a tree. */
+  static final String TREE = "tree";
+
+  /** {@code kind} of a tree's entry. */
+  static final String ENTRY = "entry";
+
+  /** The member with the Redis database of a key or an element, unless that is 0. */
+  public static final String DATABASE = "db";
+
+  private final boolean structure;
+  private final Map<Long, Bytes> names = new HashMap<>();
+
+  /** With {@code structure}, tree nodes and their properties are exported too. */
+  public ItemLines(boolean structure) {
+    this.structure = structure;
+  }
+
+  /** Sets the current tree's number and name, also when an export resumes. */
+  public void named(long tree, Bytes name) {
+    names.clear();
+    names.put(tree, name);
+  }
+
+  /** The number and name of the tree that is being exported, if any. */
+  public Optional<Map.Entry<Long, Bytes>> tree() {
+    return names.entrySet().stream().findFirst();
+  }
+
+  /** The line of an encoded record or element, of any database. */
+  public static String ofRecords(Bytes bytes) {
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    Bytes item = whole.item();
+    return ElementItem.isOne(item)
+        ? ElementLines.of(whole.database(), ElementItem.decode(item))
+        : of(whole.database(), RecordItem.decode(item));
+  }
+
+  /** The beginning of a line of {@code kind}. */
+  static JsonWriter begin(String kind, int database) {
+    JsonWriter line = new JsonWriter().put("kind", kind);
+    return database == 0 ? line : line.put(DATABASE, database);
+  }
+
+  static String of(int database, RecordItem item) {
+    RecordId id = item.id();
+    JsonWriter line = begin(kind(id.kind()), database);
+    if (id.kind().inTable()) {
+      line.put("table", id.table());
+    }
+    line.put(name(id.kind()), id.name());
+    line.put("version", item.version()).put("revision", item.modRevision());
+    if (item.expiryMillis() != 0) {
+      line.put("expires", item.expiryMillis());
+    }
+    if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
+      line.put("score", new ByteReader(item.value()).u64());
+    } else if (id.kind() != RecordKind.SET_MEMBER) {
+      line.put("value", item.value());
+    }
+    return line.toString();
+  }
+
+  private static String kind(RecordKind kind) {
+    switch (kind) {
+      case KEY:
+        return KEY;
+      case HASH_FIELD:
+        return FIELD;
+      case SET_MEMBER:
+        return MEMBER;
+      default:
+        return SCORED;
+    }
+  }
+
+  /** The JSON member that holds the name of a record of {@code kind}. */
+  static String name(RecordKind kind) {
+    return kind == RecordKind.SORTED_SET_MEMBER ? MEMBER : kind(kind);
+  }
+
+  /** The line of a tree item; empty if the item is not exported. */
+  public Optional<String> of(TreeItem item) {
+    if (item instanceof TreeItem.Tree tree) {
+      named(tree.root().tree(), tree.id().name());
+      return tree.whole() ? Optional.empty() : Optional.of(line(tree));
+    }
+    if (item instanceof TreeItem.Entry entry) {
+      JsonWriter line = start(ENTRY, entry.tree()).put("key", entry.key());
+      return Optional.of(
+          line.put("version", entry.version()).put("value", entry.value()).toString());
+    }
+    return structure ? ofStructure(item).map(JsonWriter::toString) : Optional.empty();
+  }
+
+  private Optional<JsonWriter> ofStructure(TreeItem item) {
+    if (item instanceof TreeItem.Leaf leaf) {
+      return Optional.of(
+          start("leaf", leaf.node()).put("low", leaf.low()).put("count", leaf.count()));
+    }
+    if (item instanceof TreeItem.Inner inner) {
+      List<JsonWriter> children =
+          inner.children().stream().map(child -> child(inner.node(), child)).toList();
+      return Optional.of(
+          start("inner", inner.node()).put("level", inner.level()).put("children", children));
+    }
+    if (item instanceof TreeItem.Property property) {
+      JsonWriter line = start("property", property.node());
+      return Optional.of(line.put("name", property.name()).put("value", property.value()));
+    }
+    return Optional.empty();
+  }
+
+  private static JsonWriter child(NodeId parent, TreeItem.Child child) {
+    return new JsonWriter()
+        .put("node", new NodeId(parent.tree(), child.node()).toString())
+        .put("separator", child.separator());
+  }
+
+  private String line(TreeItem.Tree tree) {
+    JsonWriter line = start(TREE, tree.root().tree()).put("root", tree.root().toString());
+    line.put("leafMax", tree.fanout().leafMax()).put("innerMax", tree.fanout().innerMax());
+    line.put("revision", tree.created()).put("entries", tree.counters().entries());
+    if (structure) {
+      line.put("height", tree.counters().rootLevel() + 1);
+      line.put("nodes", tree.counters().nodes()).put("nextNode", tree.counters().nextNode());
+    }
+    return line.toString();
+  }
+
+  private JsonWriter start(String kind, NodeId node) {
+    return start(kind, node.tree()).put("node", node.toString());
+  }
+
+  private JsonWriter start(String kind, long tree) {
+    return new JsonWriter().put("kind", kind).put("tree", names.getOrDefault(tree, Bytes.EMPTY));
+  }
+}

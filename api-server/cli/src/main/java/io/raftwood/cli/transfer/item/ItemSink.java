@@ -1,0 +1,11 @@
+package io.raftwood.cli.transfer.item;
+
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordItem;
+
+/** Takes the records and elements that an import has read. */
+public interface ItemSink {
+  void record(int database, RecordItem item);
+
+  void element(int database, ElementItem item);
+}

@@ -1,0 +1,80 @@
+package io.raftwood.cli.transfer.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.transfer.cluster.TargetKeys;
+import io.raftwood.cli.transfer.item.ItemSink;
+import io.raftwood.cli.transfer.source.DatabaseChoice;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Where the keys of a Redis or an RDB file go: into the cluster, or into a comparison with it.
+ * Methods throw {@link CommandFailedException}. Not thread-safe.
+ */
+public abstract sealed class KeyDestination permits KeyWrites, KeyComparison {
+  final RedisPosition position;
+  final TargetKeys target;
+  private final String mode;
+  private final String adviceOnFailure;
+
+  /** A checkpoint is resumed only in the same {@code mode}. */
+  KeyDestination(
+      CommandSession session, RedisPosition position, String mode, String adviceOnFailure) {
+    this.position = position;
+    this.target = new TargetKeys(session);
+    this.mode = mode;
+    this.adviceOnFailure = adviceOnFailure;
+  }
+
+  /** Settles the pending keys that need not be sent. */
+  void skipPresent() {}
+
+  /** Announces the keys that are sent next. */
+  void begin(List<Bytes> strings, List<Bytes> objects) {}
+
+  /** Takes what {@code items} gives to the sink. */
+  abstract void send(Consumer<ItemSink> items);
+
+  /** Drops what was sent of the object in flight. */
+  abstract void abandon(Bytes object);
+
+  /** Runs after the last key. */
+  void finish(String pattern, TransferProgress pace) {}
+
+  /** Begins or resumes reading {@code source}, and runs {@code copy} for each database. */
+  void eachDatabase(
+      RedisPosition.Source source, String pattern, TransferProgress pace, Runnable copy) {
+    DatabaseChoice choice = position.choice();
+    List<Integer> databases = choice.targets(source.databases());
+    if (!databases.equals(List.of(0))) {
+      target.requireDatabases();
+    }
+    position.begin(
+        source.name() + choice.description() + " " + mode + " " + pattern, source, target);
+    if (pattern.equals("*")) {
+      pace.expectItems(choice.keys(source.databases()) - position.done());
+    }
+    try {
+      copy.run();
+      for (int database : databases) {
+        if (database > position.database()) {
+          position.advanceTo(database);
+          copy.run();
+        }
+      }
+      finish(pattern, pace);
+    } catch (CommandFailedException e) {
+      throw incomplete(e);
+    }
+  }
+
+  CommandFailedException incomplete(CommandFailedException e) {
+    // The advice for an unknown outcome is about an option that an import does not have.
+    String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
+    return new CommandFailedException(e.exitCode(), e.token(), why + "\n" + adviceOnFailure);
+  }
+}

@@ -1,0 +1,65 @@
+package io.raftwood.cli.transfer.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.transfer.cluster.DatabaseRoom;
+import io.raftwood.cli.transfer.cluster.ImportRule;
+import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.item.ItemSink;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Writes keys into the cluster, so that none stays there in part. */
+public final class KeyWrites extends KeyDestination {
+  private final ImportSink sink;
+  private final DatabaseRoom room;
+  private final ItemSink guarded;
+  private final boolean overwrite;
+
+  public KeyWrites(CommandSession session, RedisPosition position, boolean overwrite) {
+    super(
+        session,
+        position,
+        overwrite ? "overwrite" : "keep",
+        "The import is not complete. Run it again to resume.");
+    this.sink = new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ true);
+    this.room = new DatabaseRoom(session, target);
+    this.guarded = room.guard(sink);
+    this.overwrite = overwrite;
+  }
+
+  @Override
+  void skipPresent() {
+    if (!overwrite) {
+      target.present(position.database(), position.unsent()).forEach(position::present);
+    }
+  }
+
+  @Override
+  void begin(List<Bytes> strings, List<Bytes> objects) {
+    if (overwrite) {
+      room.replacing(
+          position.database(), Stream.concat(strings.stream(), objects.stream()).toList());
+    }
+    position.inFlight(strings, objects);
+    if (overwrite) {
+      // A string replaces the existing key, but elements would be merged into it.
+      target.remove(position.database(), objects);
+    }
+  }
+
+  @Override
+  void send(Consumer<ItemSink> items) {
+    long refused = sink.counts().refused();
+    items.accept(guarded);
+    sink.flush();
+    position.refused(sink.counts().refused() - refused);
+  }
+
+  @Override
+  void abandon(Bytes object) {
+    target.remove(position.database(), List.of(object));
+    position.inFlight(List.of(), List.of());
+  }
+}

@@ -1,0 +1,296 @@
+package io.raftwood.cli.transfer.redis;
+
+import com.alibaba.fastjson2.JSONArray;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.transfer.cluster.TargetKeys;
+import io.raftwood.cli.transfer.source.DatabaseChoice;
+import io.raftwood.cli.transfer.state.LeftOutKeys;
+import io.raftwood.cli.transfer.state.TransferState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The checkpoint of a Redis import: the database, the {@code SCAN} cursor, the scanned keys that
+ * are still pending, and counts of the others. An object is noted on disk before its first element
+ * is sent, so the next run can tell its own partial object from another client's complete one.
+ * Methods throw {@link CommandFailedException}. Not thread-safe.
+ */
+public final class RedisPosition {
+  private static final String INTO = "into";
+  private static final String WHAT = "what";
+  private static final String RUN = "run";
+  private static final String WRITES = "writes";
+  private static final String EVICTED = "evicted";
+  private static final String DATABASE = "database";
+  private static final String CURSOR = "cursor";
+  private static final String WAITING = "waiting";
+  private static final String STRINGS = "stringsUnderWay";
+  private static final String OBJECTS = "objectsUnderWay";
+  private static final String WITNESSES = "witnesses";
+  private static final String WRITTEN = "written";
+  private static final String KEPT = "kept";
+  private static final String GONE = "gone";
+  private static final String REFUSED = "refused";
+  private static final int WITNESSES_MAX = 64;
+
+  /** A witness that expires sooner proves nothing by its absence: clocks differ. */
+  private static final long WITNESS_MILLIS = 60_000;
+
+  private final CommandSession session;
+  private final TransferState state;
+  private final LeftOutKeys leftOut;
+  private final DatabaseChoice choice;
+  private final Set<Bytes> waiting = new LinkedHashSet<>();
+  private JSONObject kept = new JSONObject();
+
+  /**
+   * A server or a file, as it is when a run begins.
+   *
+   * @param databases the number of keys in each
+   * @param runId changes when its cursors become invalid
+   */
+  record Source(
+      String name, Map<Integer, Long> databases, String runId, String writes, long evictedKeys) {}
+
+  public RedisPosition(
+      CommandSession session, TransferState state, LeftOutKeys leftOut, DatabaseChoice choice) {
+    this.choice = choice;
+    this.session = session;
+    this.state = state;
+    this.leftOut = leftOut;
+  }
+
+  /**
+   * Removes an earlier run's partial objects, and resumes from its checkpoint if that is valid.
+   *
+   * @param what the source and options, which identify this import across runs
+   */
+  void begin(String what, Source source, TargetKeys target) {
+    String cluster = ClusterSummary.ask(session).id();
+    kept = state.load();
+    if (!kept.isEmpty()) {
+      if (!cluster.equals(kept.getString(INTO)) || !kept.containsKey(RUN)) {
+        throw new CommandFailedException(
+            ExitCode.FAILED,
+            state.file()
+                + " belongs to an import into another cluster, or not from Redis: finish that"
+                + " import, delete the file, or give another --state");
+      }
+      target.remove(database(), names(OBJECTS));
+      kept.remove(OBJECTS);
+      Optional<String> obstacle = obstacle(what, source, target);
+      session.warn(
+          "raftwood: "
+              + obstacle
+                  .map(why -> why + ": all keys are read from the beginning")
+                  .orElse(
+                      "resuming after "
+                          + LeftOutKeys.counted(done())
+                          + ", according to "
+                          + state.file()));
+      obstacle.ifPresent(why -> kept.clear());
+    }
+    leftOut.goOn(kept);
+    waiting.addAll(names(WAITING));
+    kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
+    kept.putIfAbsent(DATABASE, choice.target());
+    kept.putIfAbsent(WRITES, source.writes());
+    kept.putIfAbsent(EVICTED, source.evictedKeys());
+    kept.putIfAbsent(WITNESSES, new JSONObject());
+    save();
+  }
+
+  private Optional<String> obstacle(String what, Source source, TargetKeys target) {
+    if (!what.equals(kept.getString(WHAT))) {
+      return Optional.of(
+          state.file() + " belongs to another source, pattern, database or import mode");
+    }
+    // The scan order differs between Redis processes.
+    if (source.runId().isEmpty() || !source.runId().equals(kept.getString(RUN))) {
+      return Optional.of("Redis may have restarted, so its cursor is no longer valid");
+    }
+    JSONObject witnesses = kept.getJSONObject(WITNESSES);
+    Map<Integer, List<Bytes>> living =
+        witnesses.keySet().stream()
+            .filter(
+                name -> witnesses.getLongValue(name) > System.currentTimeMillis() + WITNESS_MILLIS)
+            .collect(
+                Collectors.groupingBy(
+                    name ->
+                        name.contains(":")
+                            ? Integer.parseInt(name.substring(0, name.indexOf(':')))
+                            : 0,
+                    Collectors.mapping(
+                        name -> Bytes.fromHex(name.substring(name.indexOf(':') + 1)),
+                        Collectors.toList())));
+    return living.entrySet().stream()
+            .anyMatch(
+                in -> target.present(in.getKey(), in.getValue()).size() < in.getValue().size())
+        ? Optional.of("keys that were imported are not in the cluster any more")
+        : Optional.empty();
+  }
+
+  private List<Bytes> names(String field) {
+    return kept.containsKey(field)
+        ? kept.getList(field, String.class).stream().map(Bytes::fromHex).toList()
+        : List.of();
+  }
+
+  private void put(String field, Stream<Bytes> names) {
+    kept.put(field, new JSONArray(names.map(Bytes::toHex).toList()));
+  }
+
+  DatabaseChoice choice() {
+    return choice;
+  }
+
+  /** The target's database that is being filled. */
+  int database() {
+    return kept.getIntValue(DATABASE);
+  }
+
+  /** Moves on to the database {@code next}, once the current one is finished. */
+  void advanceTo(int next) {
+    kept.put(DATABASE, next);
+    kept.remove(CURSOR);
+    kept.remove(STRINGS);
+    save();
+  }
+
+  /** The cursor of the next {@code SCAN}; empty after the last. */
+  Optional<String> cursor() {
+    return kept.containsKey(CURSOR)
+        ? Optional.of(kept.getString(CURSOR)).filter(at -> !at.equals(RedisReads.FIRST_CURSOR))
+        : Optional.of(RedisReads.FIRST_CURSOR);
+  }
+
+  /** Records a step of {@code SCAN}, whose {@code names} become pending. */
+  void scanned(String cursor, List<Bytes> names) {
+    kept.put(CURSOR, cursor);
+    waiting.addAll(names);
+  }
+
+  boolean isWaiting(Bytes name) {
+    return waiting.contains(name);
+  }
+
+  List<Bytes> waiting() {
+    return List.copyOf(waiting);
+  }
+
+  /** The pending keys not sent yet: if the target has one, another client wrote it. */
+  List<Bytes> unsent() {
+    Set<Bytes> sent = Set.copyOf(names(STRINGS));
+    return waiting.stream().filter(name -> !sent.contains(name)).toList();
+  }
+
+  /** Notes on disk that exactly these keys are in flight. */
+  void inFlight(List<Bytes> strings, List<Bytes> objects) {
+    put(STRINGS, strings.stream());
+    put(OBJECTS, objects.stream());
+    save();
+  }
+
+  /** Notes on disk that the keys of {@code expiries} are complete, and that none is in flight. */
+  void written(Map<Bytes, Long> expiries) {
+    expiries.keySet().forEach(name -> settle(name, WRITTEN));
+    JSONObject witnesses = kept.getJSONObject(WITNESSES);
+    String prefix = database() == 0 ? "" : database() + ":";
+    expiries.entrySet().stream()
+        .max(Comparator.comparingLong(RedisPosition::end))
+        .ifPresent(key -> witnesses.put(prefix + key.getKey().toHex(), end(key)));
+    if (witnesses.size() > WITNESSES_MAX) {
+      // Keeps the earliest and the latest witnesses.
+      witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
+    }
+    inFlight(List.of(), List.of());
+  }
+
+  private static long end(Map.Entry<Bytes, Long> expiry) {
+    return expiry.getValue() == 0 ? Long.MAX_VALUE : expiry.getValue();
+  }
+
+  /** The target has the key, and keeps it. */
+  void present(Bytes name) {
+    settle(name, KEPT);
+  }
+
+  /** The source does not have the key any more. */
+  void gone(Bytes name) {
+    settle(name, GONE);
+  }
+
+  void leftOut(Bytes name, String why) {
+    waiting.remove(name);
+    leftOut.add(choice.all() ? database() : 0, name, why);
+  }
+
+  /** Counts items that the target has rejected. */
+  void refused(long items) {
+    kept.put(REFUSED, kept.getLongValue(REFUSED) + items);
+  }
+
+  private void settle(Bytes name, String count) {
+    waiting.remove(name);
+    kept.put(count, kept.getLongValue(count) + 1);
+  }
+
+  void save() {
+    put(WAITING, waiting.stream());
+    leftOut.keepIn(kept);
+    state.saveDurably(kept);
+  }
+
+  /** The number of keys that are written, kept or gone. */
+  long done() {
+    return Stream.of(WRITTEN, KEPT, GONE).mapToLong(kept::getLongValue).sum();
+  }
+
+  /** Whether the source was certainly written to since the first run began. */
+  boolean sawWrites(RedisInfo now) {
+    return now.hasWritesSince(kept.getString(WRITES));
+  }
+
+  /** How many keys the source has evicted since the first run began. */
+  long evicted(RedisInfo now) {
+    return Math.max(0, now.evictedKeys() - kept.getLongValue(EVICTED));
+  }
+
+  /** A summary of the outcomes over all runs. */
+  public String counts() {
+    return LeftOutKeys.counted(kept.getLongValue(WRITTEN))
+        + " written, "
+        + (kept.getLongValue(KEPT) + " kept as they were, ")
+        + (kept.getLongValue(GONE) + " gone meanwhile, ")
+        + (leftOut.count() + " left out");
+  }
+
+  /** Descriptions of the scanned data that was not imported. */
+  public List<String> gaps() {
+    List<String> gaps = new ArrayList<>(leftOut.summary());
+    if (kept.getLongValue(REFUSED) > 0) {
+      gaps.add(
+          kept.getLongValue(REFUSED)
+              + " values: another client changed the type of their keys in the cluster during the"
+              + " import");
+    }
+    return gaps;
+  }
+
+  /** Deletes the checkpoint of the finished import. */
+  void end() {
+    state.delete();
+  }
+}

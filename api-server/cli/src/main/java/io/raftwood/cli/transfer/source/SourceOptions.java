@@ -1,0 +1,215 @@
+package io.raftwood.cli.transfer.source;
+
+import io.raftwood.cli.client.CredentialOptions;
+import io.raftwood.cli.client.Encryption;
+import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.tls.BadCertificateException;
+import io.raftwood.tls.ClientContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Option;
+
+/**
+ * An import's source options: credentials, TLS and key selection. Methods throw {@link
+ * CommandFailedException} (usage).
+ */
+public final class SourceOptions {
+  private static final String VARIABLE = "RAFTWOOD_FROM_PASSWORD";
+
+  public static final String PASSWORD_ADVICE = "give --from-password-file or set " + VARIABLE;
+
+  private final Map<String, String> environment;
+
+  @Option(names = "--from-user", paramLabel = "NAME", description = "User name at the source.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--from-password-file",
+      paramLabel = "FILE",
+      description =
+          "File whose first line is the source's password (default: the variable "
+              + VARIABLE
+              + ").")
+  private Optional<Path> passwordFile = Optional.empty();
+
+  @Option(
+      names = "--from-ca",
+      paramLabel = "FILE",
+      description = "CA certificate for rediss:// (default: the CAs that this machine trusts).")
+  private Optional<Path> ca = Optional.empty();
+
+  @Option(
+      names = "--from-cert",
+      paramLabel = "FILE",
+      description = "Client certificate, if Redis requires one.")
+  private Optional<Path> certificate = Optional.empty();
+
+  @Option(names = "--from-key", paramLabel = "FILE", description = "Private key of --from-cert.")
+  private Optional<Path> key = Optional.empty();
+
+  @Option(
+      names = "--match",
+      paramLabel = "PATTERN",
+      description = "Import only the Redis keys that match this SCAN pattern: 'user:*'.")
+  private Optional<String> pattern = Optional.empty();
+
+  @Option(
+      names = "--allow-eviction",
+      description = "Continue even if Redis evicts keys; those may then be in neither store.")
+  private boolean evictionAllowed;
+
+  @Option(
+      names = "--all-databases",
+      description = "Import Redis databases 0 to 15, each into the one of the same number.")
+  private boolean allDatabases;
+
+  @Option(
+      names = "--to-database",
+      paramLabel = "N",
+      description =
+          "The database, 0 to 15, that gets the Redis keys (default: 0; from a backup or an"
+              + " export, that of --from-database).")
+  private Optional<Integer> toDatabase = Optional.empty();
+
+  @Option(
+      names = "--from-database",
+      paramLabel = "N",
+      description =
+          "The one database of a file to import (default: all; of an RDB file 0 with --to-database).")
+  private Optional<Integer> fromDatabase = Optional.empty();
+
+  public SourceOptions(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  /** Refuses options that have no effect on this source: {@code redis}, a file, or neither. */
+  public void requireFit(Optional<RedisAddress> redis, boolean file) {
+    if (pattern.isPresent() && redis.isEmpty() && !file) {
+      throw CommandFailedException.usage("--match is for an import from redis:// or a file");
+    }
+    if (evictionAllowed && redis.isEmpty()) {
+      throw CommandFailedException.usage("--allow-eviction is for an import from redis://");
+    }
+    requireDatabasesFit(redis, file);
+    requireFromDatabaseFit(file);
+    if (pattern().isEmpty()) {
+      throw CommandFailedException.usage("--match: the pattern is empty");
+    }
+    requireLoginFit(redis);
+  }
+
+  private void requireLoginFit(Optional<RedisAddress> redis) {
+    boolean files = ca.isPresent() || certificate.isPresent() || key.isPresent();
+    if (files && redis.filter(RedisAddress::encrypted).isEmpty()) {
+      throw CommandFailedException.usage(
+          "--from-ca, --from-cert and --from-key are for an import from rediss://");
+    }
+    if (user.isPresent() && redis.flatMap(RedisAddress::user).isPresent()) {
+      throw CommandFailedException.usage("give the user either in the address or with --from-user");
+    }
+  }
+
+  private void requireFromDatabaseFit(boolean file) {
+    if (fromDatabase.isPresent() && (!file || allDatabases || fromDatabase.get() < 0)) {
+      throw CommandFailedException.usage(
+          "--from-database takes the number of a database in a file, without --all-databases");
+    }
+  }
+
+  private void requireDatabasesFit(Optional<RedisAddress> redis, boolean file) {
+    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty() && !file) {
+      throw CommandFailedException.usage(
+          "--all-databases and --to-database are for an import from redis:// or a file");
+    }
+    if (allDatabases
+        && (toDatabase.isPresent() || redis.map(RedisAddress::database).orElse(0) != 0)) {
+      throw CommandFailedException.usage(
+          "--all-databases keeps the numbers: give no --to-database, and no database in the address");
+    }
+    if (toDatabase.filter(number -> number < 0 || number >= KvLimits.DATABASES).isPresent()) {
+      throw CommandFailedException.usage("--to-database must be 0 to " + (KvLimits.DATABASES - 1));
+    }
+  }
+
+  public DatabaseChoice databases(RedisAddress redis) {
+    return allDatabases
+        ? DatabaseChoice.ALL
+        : new DatabaseChoice(redis.database(), toDatabase.orElse(0), false);
+  }
+
+  public DatabaseChoice databasesOfFile() {
+    return fromDatabase.isEmpty() && toDatabase.isEmpty()
+        ? DatabaseChoice.ALL
+        : new DatabaseChoice(fromDatabase.orElse(0), toDatabase.orElse(0), false);
+  }
+
+  /**
+   * The databases of a backup or an export, if any option selects keys. Neither number defaults to
+   * 0: that is another application's database.
+   */
+  public Optional<DatabaseChoice> selectedDatabases() {
+    if (fromDatabase.isEmpty() && toDatabase.isPresent()) {
+      throw CommandFailedException.usage(
+          "with a backup or an export, --to-database needs --from-database");
+    }
+    if (fromDatabase.orElse(0) >= KvLimits.DATABASES) {
+      throw CommandFailedException.usage(
+          "--from-database must be 0 to " + (KvLimits.DATABASES - 1));
+    }
+    return fromDatabase
+        .map(source -> new DatabaseChoice(source, toDatabase.orElse(source), false))
+        .or(
+            () ->
+                Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
+  }
+
+  public String pattern() {
+    return pattern.orElse("*");
+  }
+
+  public boolean allowsEviction() {
+    return evictionAllowed;
+  }
+
+  /** The credentials for a hustdb source. */
+  public Identity identity() {
+    return new Identity(
+        user.map(name -> CredentialOptions.header(name, passwordOfUser())), Encryption.none());
+  }
+
+  /** The arguments of {@code AUTH}; empty without credentials. */
+  public List<String> login(RedisAddress redis) {
+    return redis
+        .user()
+        .or(() -> user)
+        .map(name -> List.of(name, passwordOfUser()))
+        .orElseGet(() -> password().stream().toList());
+  }
+
+  private String passwordOfUser() {
+    return password()
+        .orElseThrow(
+            () ->
+                CommandFailedException.usage(
+                    "the source's user has no password: " + PASSWORD_ADVICE));
+  }
+
+  private Optional<String> password() {
+    return passwordFile
+        .map(file -> CredentialOptions.firstLine("--from-password-file", file))
+        .or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(given -> !given.isEmpty()));
+  }
+
+  public SSLContext encryption() {
+    try {
+      return ClientContext.of(ca, certificate, key);
+    } catch (BadCertificateException e) {
+      throw CommandFailedException.usage("--from-ca, --from-cert, --from-key: " + e.getMessage());
+    }
+  }
+}
