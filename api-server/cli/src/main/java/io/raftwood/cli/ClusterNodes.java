@@ -39,7 +39,7 @@ final class ClusterNodes {
         .filter(
             response -> response.ok() && ClusterStatus.view(response) != ClusterStatus.View.NONE)
         .map(response -> ClusterStatus.parse(response.text()))
-        .max(Comparator.comparingLong(ClusterStatus::epoch))
+        .max(Comparator.comparingLong(status -> status.cluster().epoch()))
         .map(status -> status.addresses(node -> !node.state().equals("never-started")));
   }
 }

@@ -102,8 +102,10 @@ final class AdminCacheCommand implements Callable<Integer> {
 
   /** Whether a node from before 1.1 is up, perhaps out of this command's reach. */
   private static boolean hasOlderNode(ApiClient calls) {
-    return ClusterStatus.parse(calls.statuses().get(0).text()).nodes().stream()
-        .anyMatch(node -> node.state().equals("up") && node.version().matches("(0|1[.]0)[.].*"));
+    return ClusterStatus.parse(calls.statuses().get(0).text()).cluster().nodes().stream()
+        .filter(node -> ClusterStatus.state(node).equals("up"))
+        .flatMap(node -> node.vitals().stream())
+        .anyMatch(vitals -> vitals.version().matches("(0|1[.]0)[.].*"));
   }
 
   private static JSONObject status(ApiClient calls) {

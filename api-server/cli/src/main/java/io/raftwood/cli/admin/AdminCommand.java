@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.admin.Alarm;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.ClusterStatus;
@@ -78,15 +79,17 @@ public final class AdminCommand extends CommandGroup {
     }
     StatusReport report = StatusReport.parse(body);
     ClusterStatus status = report.status();
-    String id = status.id().isEmpty() ? "not joined yet" : status.id();
-    out.println("cluster " + id + ", epoch " + status.epoch());
+    String id = status.cluster().id().isEmpty() ? "not joined yet" : status.cluster().id();
+    out.println("cluster " + id + ", epoch " + status.cluster().epoch());
     out.print(report.nodeTable(CertificateExpiries.of(status, options)));
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
     GrowthReport.remarks(status, calls).forEach(out::println);
     LevelCommand.remarks(status, calls).forEach(out::println);
-    status.alarms().forEach(alarm -> out.println("ALARM " + alarm));
+    for (Alarm alarm : status.response().alarms()) {
+      out.println("ALARM " + alarm.name() + " " + alarm.detail());
+    }
     out.flush();
     return ExitCode.OK;
   }

@@ -7,6 +7,7 @@ import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.client.NodeEndpoints;
 import io.raftwood.cli.client.ParallelRequests;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.server.response.StatusResponse;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -26,10 +27,11 @@ final class CertificateExpiries {
   static Map<String, String> of(ClusterStatus status, AdminOptions options) {
     Map<String, String> ends = new HashMap<>();
     take(status, ends);
-    if (ends.isEmpty() || ends.size() == status.nodes().size()) {
+    if (ends.isEmpty() || ends.size() == status.cluster().nodes().size()) {
       return ends;
     }
-    Map<String, String> addresses = status.addresses(node -> !ends.containsKey(node.name()));
+    Map<String, String> addresses =
+        status.addresses(node -> !ends.containsKey(node.identity().name()));
     Identity identity = options.identity();
     Map<String, String> urls;
     try {
@@ -47,10 +49,12 @@ final class CertificateExpiries {
   }
 
   private static void take(ClusterStatus status, Map<String, String> ends) {
-    for (ClusterStatus.Node node : status.nodes()) {
-      if (node.certificateExpires().length() >= DATE_LENGTH) {
-        ends.put(node.name(), node.certificateExpires().substring(0, DATE_LENGTH));
-      }
+    for (StatusResponse.Node node : status.cluster().nodes()) {
+      // Older nodes report the expiry of no certificate but their own.
+      node.certificateExpires()
+          .or(node::certificateEnds)
+          .filter(time -> time.length() >= DATE_LENGTH)
+          .ifPresent(time -> ends.put(node.identity().name(), time.substring(0, DATE_LENGTH)));
     }
   }
 }

@@ -1,11 +1,12 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.response.GroupResponse;
+import io.raftwood.server.response.GroupResponse.Hosts;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,18 +76,17 @@ final class GroupsCommand extends CommandGroup {
     TextTable table =
         new TextTable(
             "GROUP", "SLOTS", "LEADER", "SETTLED", "WANTED", "VOTERS", "LEARNERS", "DOWN");
-    for (JSONObject group : calls.list(path)) {
-      int end = group.getIntValue("endSlot");
-      String leader = group.getString("leader");
+    for (GroupResponse group : calls.groups(path)) {
+      Hosts actual = group.actual().orElse(new Hosts(List.of(), List.of()));
       table.add(
-          group.getString("name"),
-          end == 0 ? "-" : group.getIntValue("firstSlot") + ".." + end,
-          leader == null ? "-" : leader,
-          group.getBooleanValue("settled") ? "yes" : "no",
-          PlacementClient.names(group.getJSONObject("wanted"), "voters"),
-          PlacementClient.names(group.getJSONObject("actual"), "voters"),
-          PlacementClient.names(group.getJSONObject("actual"), "learners"),
-          PlacementClient.names(group, "down"));
+          group.name(),
+          group.endSlot() == 0 ? "-" : group.firstSlot() + ".." + group.endSlot(),
+          group.leader().orElse("-"),
+          group.settled() ? "yes" : "no",
+          PlacementClient.names(group.wanted().voters()),
+          PlacementClient.names(actual.voters()),
+          PlacementClient.names(actual.learners()),
+          PlacementClient.names(group.down()));
     }
     calls.print(table);
     return ExitCode.OK;

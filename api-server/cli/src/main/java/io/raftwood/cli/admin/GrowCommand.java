@@ -68,10 +68,10 @@ final class GrowCommand implements Callable<Integer> {
     out.println(options.json() ? body.strip() : report.plan());
     out.flush();
     PrintWriter err = spec.commandLine().getErr();
-    report.warnings().forEach(warning -> err.println("warning: " + warning));
+    report.response().warnings().forEach(warning -> err.println("warning: " + warning));
     err.flush();
     if (wait.wanted()) {
-      new GrowthWait(spec, options, calls).follow(report.epoch(), wait);
+      new GrowthWait(spec, options, calls).follow(report.response().epoch(), wait);
     }
     return ExitCode.OK;
   }

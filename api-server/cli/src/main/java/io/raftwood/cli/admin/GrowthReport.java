@@ -1,19 +1,23 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
+import com.alibaba.fastjson2.JSONException;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.json.RecordJson;
 import io.raftwood.server.config.Units;
+import io.raftwood.server.response.GrowthResponse;
+import io.raftwood.server.response.GrowthResponse.Group;
+import io.raftwood.server.response.GrowthResponse.Replica;
+import io.raftwood.server.response.GrowthResponse.Shard;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The response of {@code GET /admin/growth}. */
-record GrowthReport(JSONObject json) {
+/** A {@link GrowthResponse} as people read it. */
+record GrowthReport(GrowthResponse response) {
   static GrowthReport fetch(ApiClient calls) {
     return parse(calls.get("/admin/growth"));
   }
@@ -22,98 +26,74 @@ record GrowthReport(JSONObject json) {
     if (!JSON.isValidObject(body)) {
       throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON");
     }
-    return new GrowthReport(JSON.parseObject(body));
+    try {
+      return new GrowthReport(RecordJson.read(JSON.parseObject(body), GrowthResponse.class));
+    } catch (JSONException e) {
+      throw new CommandFailedException(ExitCode.FAILED, "the node's response is malformed: " + e);
+    }
   }
 
   /** The lines for {@code admin status}. */
   static List<String> remarks(ClusterStatus status, ApiClient calls) {
-    if (!status.growing()) {
+    if (!status.response().growing().orElse(false)) {
       return List.of();
     }
     try {
       GrowthReport report = fetch(calls);
       return Stream.concat(
               Stream.of("growth: " + report.progress() + report.details()),
-              report.steps().stream().map(step -> "  " + step))
+              report.response.steps().stream().map(step -> "  " + step))
           .toList();
     } catch (CommandFailedException e) {
       return List.of("growth: " + e.getMessage());
     }
   }
 
-  long epoch() {
-    return json.getLongValue("epoch");
-  }
-
-  boolean done() {
-    return json.getBooleanValue("done");
-  }
-
-  boolean blocked() {
-    return json.getBooleanValue("blocked");
-  }
-
   /** The planned steps and the resulting groups. */
   String plan() {
     TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS", "PINNED DATABASES");
-    for (JSONObject group :
-        ClusterStatus.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
+    List<Shard> present = response.groups().stream().map(Group::shard).toList();
+    for (Shard shard : response.goal().orElse(present)) {
       table.add(
-          group.getIntValue("firstSlot") + ".." + group.getIntValue("endSlot"),
-          Units.roundBytes(group.getLongValue("bytes")),
-          PlacementClient.names(group, "voters"),
-          strings(group, "databases").isEmpty()
-              ? "-"
-              : String.join(",", strings(group, "databases")));
+          shard.firstSlot() + ".." + shard.endSlot(),
+          Units.roundBytes(shard.bytes()),
+          PlacementClient.names(shard.voters()),
+          PlacementClient.names(shard.databases()));
     }
+    List<String> steps = response.steps();
     return table
         + "\n"
-        + (steps().isEmpty() ? "no splits or moves are planned" : String.join("\n", steps()));
+        + (steps.isEmpty() ? "no splits or moves are planned" : String.join("\n", steps));
   }
 
   /** {@code 3 steps left; data-1 is trimming on n2}. */
   String progress() {
-    int left = steps().size();
-    return done()
+    int left = response.steps().size();
+    return response.done()
         ? "done"
         : left
             + (left == 1 ? " step" : " steps")
             + " left; "
-            + (blocked() ? "blocked: " : "")
-            + json.getString("waitingFor");
+            + (response.blocked() ? "blocked: " : "")
+            + response.waitingFor().orElse("-");
   }
 
   /** The progress of counts, trims and copies, to be appended to {@link #progress}. */
   String details() {
     StringBuilder text = new StringBuilder();
-    for (JSONObject group : ClusterStatus.objects(json, "groups")) {
+    for (Group group : response.groups()) {
       long rows = 0;
-      for (JSONObject replica : ClusterStatus.objects(group, "replicas")) {
-        rows = Math.max(rows, replica.getLongValue("sweptRows"));
-        if (replica.containsKey("copy")) {
-          text.append(
-              "; "
-                  + replica.getString("node")
-                  + " "
-                  + StatusReport.progress(replica.getJSONObject("copy")));
-        }
+      for (Replica replica : group.replicas()) {
+        rows = Math.max(rows, replica.sweptRows());
+        replica
+            .copy()
+            .map(StatusReport::progress)
+            .ifPresent(copy -> text.append("; " + replica.node() + " " + copy));
       }
       if (rows > 0) {
-        text.append("; " + group.getString("name") + " has examined " + rows + " rows");
+        text.append("; " + group.name() + " has examined " + rows + " rows");
       }
     }
     return text.toString();
-  }
-
-  List<String> warnings() {
-    return strings(json, "warnings");
-  }
-
-  private List<String> steps() {
-    return strings(json, "steps");
-  }
-
-  private static List<String> strings(JSONObject object, String field) {
-    return Objects.requireNonNullElse(object.getList(field, String.class), List.of());
   }
 }

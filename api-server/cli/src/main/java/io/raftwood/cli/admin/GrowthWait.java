@@ -19,7 +19,7 @@ record GrowthWait(CommandSpec spec, AdminOptions options, ApiClient calls) {
     String shown = "";
     int polls = 0;
     for (var report = poll(epoch);
-        report.filter(GrowthReport::done).isEmpty();
+        report.filter(seen -> seen.response().done()).isEmpty();
         report = poll(epoch)) {
       String progress = report.map(GrowthReport::progress).orElse("no response");
       String details = report.map(GrowthReport::details).orElse("");
@@ -29,7 +29,8 @@ record GrowthWait(CommandSpec spec, AdminOptions options, ApiClient calls) {
         spec.commandLine().getErr().flush();
         shown = progress;
       }
-      if (wait.extendsWithProgress() && report.filter(seen -> !seen.blocked()).isPresent()) {
+      if (wait.extendsWithProgress()
+          && report.filter(seen -> !seen.response().blocked()).isPresent()) {
         since = System.nanoTime();
       }
       if (System.nanoTime() - since > wait.limit().toNanos()) {
@@ -50,7 +51,8 @@ record GrowthWait(CommandSpec spec, AdminOptions options, ApiClient calls) {
 
   private Optional<GrowthReport> poll(long epoch) {
     try {
-      return Optional.of(GrowthReport.fetch(calls)).filter(report -> report.epoch() >= epoch);
+      return Optional.of(GrowthReport.fetch(calls))
+          .filter(report -> report.response().epoch() >= epoch);
     } catch (CommandFailedException e) {
       return Optional.empty(); // growth outlasts any node, and so does the wait
     }

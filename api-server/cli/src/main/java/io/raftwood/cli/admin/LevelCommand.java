@@ -114,9 +114,9 @@ final class LevelCommand implements Callable<Integer> {
   /** Lines for {@code admin status}: what blocks the next level, or the migration progress. */
   static List<String> remarks(ClusterStatus status, ApiClient calls) {
     int level = status.featureLevel();
-    int newest = status.newestFeatureLevel();
+    int newest = status.response().newestFeatureLevel();
     if (level >= newest) {
-      return moves(status.moves());
+      return moves(status.response().moves());
     }
     List<String> remarks = new ArrayList<>();
     remarks.add("feature level " + level + " of " + newest);

@@ -1,11 +1,11 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.server.config.ClusterConfig;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.InitialNode;
+import io.raftwood.server.response.NodeResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,24 +20,24 @@ import java.util.Optional;
  */
 record NodeDifference(List<InitialNode> missing, List<String> surplus) {
   /**
-   * Compares {@code declared} with {@code members}, the response of {@code /admin/nodes}.
+   * Compares {@code declared} with {@code members}.
    *
    * @throws CommandFailedException when the list is malformed or cannot be reached safely
    */
-  static NodeDifference of(List<String> declared, List<JSONObject> members) {
+  static NodeDifference of(List<String> declared, List<NodeResponse> members) {
     Map<String, InitialNode> missing = new LinkedHashMap<>();
     parse(declared).forEach(node -> missing.put(node.name(), node));
     List<String> surplus = new ArrayList<>();
-    for (JSONObject member : members) {
-      String name = member.getString("name");
+    for (NodeResponse member : members) {
+      String name = member.identity().name();
       InitialNode wanted = missing.remove(name);
-      String known = name + "=" + member.getString("http") + "/" + member.getString("raft");
+      String known = name + "=" + member.identity().http() + "/" + member.raft();
       if (wanted == null) {
         requireDrained(name, member);
         surplus.add(name);
       } else if (!wanted.toString().equals(known)) {
         throw conflict("the cluster has " + known + ", and addresses cannot change");
-      } else if ("leaving".equals(member.getString("standing"))) {
+      } else if ("leaving".equals(member.standing())) {
         throw conflict("node " + name + " is being removed: wait until it is gone");
       }
     }
@@ -53,11 +53,9 @@ record NodeDifference(List<InitialNode> missing, List<String> surplus) {
     }
   }
 
-  private static void requireDrained(String name, JSONObject member) {
-    boolean inUse =
-        "active".equals(member.getString("standing"))
-            && !"never-started".equals(member.getString("state"));
-    if (inUse || !member.getJSONArray("votes").stream().allMatch("meta"::equals)) {
+  private static void requireDrained(String name, NodeResponse member) {
+    boolean inUse = "active".equals(member.standing()) && !"never-started".equals(member.state());
+    if (inUse || !member.votes().stream().allMatch("meta"::equals)) {
       throw conflict(
           "node %s is not drained: run 'raftwood admin nodes drain %s --wait' first"
               .formatted(name, name));

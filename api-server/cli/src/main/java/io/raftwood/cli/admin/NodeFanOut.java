@@ -10,6 +10,7 @@ import io.raftwood.cli.client.NodeEndpoints;
 import io.raftwood.cli.client.ParallelRequests;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.server.response.NodeResponse;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,9 +98,8 @@ final class NodeFanOut {
 
   private Map<String, String> addresses(Optional<String> only) {
     Map<String, String> known = new LinkedHashMap<>();
-    String nodes = options.client().get("/admin/nodes");
-    for (JSONObject node : JSON.parseArray(nodes).toList(JSONObject.class)) {
-      known.put(node.getString("name"), node.getString("http"));
+    for (NodeResponse node : PlacementClient.nodes(options.client())) {
+      known.put(node.identity().name(), node.identity().http());
     }
     Map<String, String> addresses =
         new LinkedHashMap<>(NodeEndpoints.of(options.endpoints(), known, identity));

@@ -2,7 +2,6 @@ package io.raftwood.cli.admin;
 
 import static io.raftwood.cli.admin.PlacementClient.parameter;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
@@ -10,6 +9,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.server.config.InitialNode;
+import io.raftwood.server.response.NodeResponse;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.PemFile;
@@ -54,15 +54,15 @@ final class NodesCommand extends CommandGroup {
       return ExitCode.OK;
     }
     TextTable table = new TextTable("NODE", "HTTP", "RAFT", "STANDING", "STATE", "VOTES", "LEADS");
-    for (JSONObject node : calls.list("/admin/nodes")) {
+    for (NodeResponse node : calls.nodes()) {
       table.add(
-          node.getString("name"),
-          node.getString("http"),
-          node.getString("raft"),
-          node.getString("standing"),
-          node.getString("state"),
-          PlacementClient.names(node, "votes"),
-          PlacementClient.names(node, "leads"));
+          node.identity().name(),
+          node.identity().http(),
+          node.raft(),
+          node.standing(),
+          node.state(),
+          PlacementClient.names(node.votes()),
+          PlacementClient.names(node.leads()));
     }
     calls.print(table);
     return ExitCode.OK;
@@ -160,7 +160,7 @@ final class NodesCommand extends CommandGroup {
           List<String> nodes,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
-    NodeDifference difference = NodeDifference.of(nodes, calls(options).list("/admin/nodes"));
+    NodeDifference difference = NodeDifference.of(nodes, calls(options).nodes());
     for (String node : difference.surplus()) {
       remove(node, wait, options);
     }

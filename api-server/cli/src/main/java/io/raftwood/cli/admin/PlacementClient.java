@@ -6,19 +6,26 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.Pause;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.json.RecordJson;
+import io.raftwood.server.response.GroupResponse;
+import io.raftwood.server.response.NodeResponse;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The client for membership and placement changes: requests, prints and awaits them. */
@@ -70,10 +77,10 @@ final class PlacementClient {
   }
 
   private void print(JSONObject response) {
-    List<JSONObject> groups = objects(response.getJSONArray("groups"));
+    List<JSONObject> groups = ClusterStatus.objects(response, "groups");
     out().println("accepted, epoch " + response.getLongValue("epoch"));
     for (JSONObject group : groups) {
-      out().println("  " + group.getString("name") + ": " + names(group, "voters"));
+      out().println("  " + group.getString("name") + ": " + names(group.getJSONArray("voters")));
     }
   }
 
@@ -133,18 +140,12 @@ final class PlacementClient {
   List<String> unsettled() {
     List<String> open = new ArrayList<>();
     long copied = 0;
-    for (JSONObject group : list("/admin/groups")) {
-      if (!group.getBooleanValue("settled")) {
-        StringBuilder text = new StringBuilder(group.getString("name"));
-        JSONObject copies = group.getJSONObject("copies");
-        for (String node : copies == null ? Set.<String>of() : copies.keySet()) {
-          JSONObject copy = copies.getJSONObject(node);
-          copied += copy.getLongValue("doneBytes");
-          text.append(" (")
-              .append(node)
-              .append(' ')
-              .append(StatusReport.progress(copy))
-              .append(')');
+    for (GroupResponse group : groups("/admin/groups")) {
+      if (!group.settled()) {
+        StringBuilder text = new StringBuilder(group.name());
+        for (var copy : group.copies().orElse(Map.of()).entrySet()) {
+          copied += copy.getValue().doneBytes();
+          text.append(" (" + copy.getKey() + " " + StatusReport.progress(copy.getValue()) + ")");
         }
         open.add(text.toString());
       }
@@ -156,10 +157,10 @@ final class PlacementClient {
   /** The groups that are unsettled or not led by their preferred leader. */
   List<String> notLedByTheirFirst() {
     List<String> open = unsettled();
-    for (JSONObject group : list("/admin/groups")) {
-      String first = group.getJSONObject("wanted").getJSONArray("voters").getString(0);
-      if (!first.equals(group.getString("leader"))) {
-        open.add(group.getString("name") + " led by " + first);
+    for (GroupResponse group : groups("/admin/groups")) {
+      String first = group.wanted().voters().get(0);
+      if (!group.leader().equals(Optional.of(first))) {
+        open.add(group.name() + " led by " + first);
       }
     }
     return open;
@@ -167,25 +168,36 @@ final class PlacementClient {
 
   /** The pending work until {@code node} leads {@code group}. */
   List<String> notLedBy(String group, String node) {
-    return list("/admin/groups?" + parameter("group", group)).stream()
-        .filter(found -> !node.equals(found.getString("leader")))
+    return groups("/admin/groups?" + parameter("group", group)).stream()
+        .filter(found -> !found.leader().equals(Optional.of(node)))
         .map(found -> group + " led by " + node)
         .toList();
   }
 
   /** The pending work until the node {@code name} has left the cluster map. */
   List<String> listed(String name) {
-    return list("/admin/nodes").stream()
-        .map(node -> node.getString("name"))
-        .filter(name::equals)
-        .map(node -> "node " + node + " to leave")
+    return nodes().stream()
+        .filter(node -> node.identity().name().equals(name))
+        .map(node -> "node " + name + " to leave")
         .toList();
   }
 
-  /** The objects of the array at {@code path}. */
-  List<JSONObject> list(String path) {
+  List<GroupResponse> groups(String path) {
+    return list(calls.get(path), GroupResponse.class);
+  }
+
+  List<NodeResponse> nodes() {
+    return nodes(calls);
+  }
+
+  static List<NodeResponse> nodes(ApiClient calls) {
+    return list(calls.get("/admin/nodes"), NodeResponse.class);
+  }
+
+  private static <T extends Record> List<T> list(String body, Class<T> type) {
     try {
-      return objects(JSON.parseArray(calls.get(path)));
+      JSONArray items = Objects.requireNonNullElse(JSON.parseArray(body), new JSONArray());
+      return items.stream().map(item -> RecordJson.read(item, type)).toList();
     } catch (JSONException e) {
       throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
     }
@@ -210,14 +222,11 @@ final class PlacementClient {
     out().flush();
   }
 
-  /** The names in {@code object}'s array {@code key}, a hyphen if there are none. */
-  static String names(JSONObject object, String key) {
-    JSONArray names = object == null ? null : object.getJSONArray(key);
-    return names == null || names.isEmpty() ? "-" : String.join(",", names.toList(String.class));
-  }
-
-  private static List<JSONObject> objects(JSONArray array) {
-    return array == null ? List.of() : array.toList(JSONObject.class);
+  /** Separated by commas; a hyphen if there are none. */
+  static String names(List<?> names) {
+    return names.isEmpty()
+        ? "-"
+        : names.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 
   private PrintWriter out() {

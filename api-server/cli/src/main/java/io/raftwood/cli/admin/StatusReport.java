@@ -1,14 +1,16 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONException;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.ClusterStatus;
-import io.raftwood.cli.client.ClusterStatus.Node;
-import io.raftwood.cli.client.ClusterStatus.Replica;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.json.RecordJson;
+import io.raftwood.raft.CopyProgress;
 import io.raftwood.server.config.Units;
+import io.raftwood.server.response.NodeVitals;
+import io.raftwood.server.response.StatusResponse.Node;
+import io.raftwood.server.response.StatusResponse.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,22 +49,23 @@ public record StatusReport(ClusterStatus status) {
     }
     titles.add("STATE");
     TextTable table = new TextTable(titles.toArray(String[]::new));
-    for (Node node : status.nodes()) {
+    for (Node node : status.cluster().nodes()) {
       List<Object> cells =
           new ArrayList<>(
               List.of(
-                  node.name(),
-                  node.version(),
-                  node.http(),
+                  node.identity().name(),
+                  node.vitals().map(NodeVitals::version).orElse("-"),
+                  node.identity().http(),
                   node.raft(),
                   node.index(),
                   node.standing(),
-                  free(node.disk())));
+                  node.vitals().map(StatusReport::free).orElse("-")));
       if (!certificates.isEmpty()) {
-        cells.add(certificates.getOrDefault(node.name(), "-"));
+        cells.add(certificates.getOrDefault(node.identity().name(), "-"));
       }
-      boolean down = node.state().equals(ClusterStatus.DOWN);
-      cells.add(down ? "down for " + age(node.ageMillis()) : node.state());
+      String state = ClusterStatus.state(node);
+      boolean down = state.equals(ClusterStatus.DOWN);
+      cells.add(down ? "down for " + age(node.ageMillis().orElse(0L)) : state);
       table.add(cells.toArray());
     }
     return table;
@@ -83,12 +86,15 @@ public record StatusReport(ClusterStatus status) {
             "REVISION",
             "SNAPSHOT",
             "AGE");
-    for (Replica replica : status.replicas()) {
+    for (Replica replica : status.response().replicas()) {
       table.add(
           replica.group(),
           replica.node(),
-          replica.role(),
-          replica.leader(),
+          ClusterStatus.role(replica),
+          replica
+              .leader()
+              .filter(leader -> ClusterStatus.isCurrent(replica.ageMillis()))
+              .orElse("-"),
           replica.term(),
           replica.commitIndex(),
           replica.appliedIndex(),
@@ -103,7 +109,7 @@ public record StatusReport(ClusterStatus status) {
   /** A line for each replica that is copying a snapshot. */
   List<String> copies() {
     List<String> lines = new ArrayList<>();
-    for (Replica replica : status.replicas()) {
+    for (Replica replica : status.response().replicas()) {
       replica
           .copy()
           .map(StatusReport::progress)
@@ -113,22 +119,20 @@ public record StatusReport(ClusterStatus status) {
   }
 
   /** {@code copies a snapshot, 1.5 GiB done, 6.5 GiB left}. */
-  static String progress(JSONObject copy) {
-    String done = Units.roundBytes(copy.getLongValue("doneBytes"));
-    return "copies a snapshot, "
-        + done
-        + " done, "
-        + Units.roundBytes(copy.getLongValue("leftBytes"))
-        + " left";
+  static String progress(CopyProgress copy) {
+    return "copies a snapshot, %s done, %s left"
+        .formatted(Units.roundBytes(copy.doneBytes()), Units.roundBytes(copy.leftBytes()));
   }
 
   /** A summary of a node's roles: {@code leader of data-0, meta}, or else its other roles. */
   public String roleOf(String name) {
     List<Replica> own =
-        status.replicas().stream().filter(replica -> replica.node().equals(name)).toList();
+        status.response().replicas().stream()
+            .filter(replica -> replica.node().equals(name))
+            .toList();
     String led =
         own.stream()
-            .filter(replica -> replica.role().equals("leader"))
+            .filter(replica -> ClusterStatus.role(replica).equals("leader"))
             .map(Replica::group)
             .sorted()
             .collect(Collectors.joining(", "));
@@ -136,14 +140,14 @@ public record StatusReport(ClusterStatus status) {
       return "leader of " + led;
     }
     String others =
-        own.stream().map(Replica::role).distinct().sorted().collect(Collectors.joining(", "));
+        own.stream().map(ClusterStatus::role).distinct().sorted().collect(Collectors.joining(", "));
     return others.isEmpty() ? "-" : others;
   }
 
   /** The replication lag of {@code replica} behind the highest commit index in its group. */
   long lag(Replica replica) {
     long highest =
-        status.replicas().stream()
+        status.response().replicas().stream()
             .filter(other -> other.group().equals(replica.group()))
             .mapToLong(Replica::commitIndex)
             .max()
@@ -152,15 +156,15 @@ public record StatusReport(ClusterStatus status) {
   }
 
   /** {@code 12.5 GiB (31%)}, plus the rating unless it is ample; a hyphen if unknown. */
-  private static String free(ClusterStatus.Disk disk) {
-    if (disk.totalBytes() <= 0) {
+  private static String free(NodeVitals node) {
+    if (node.diskTotalBytes() <= 0) {
       return "-";
     }
-    double percent = 100.0 * disk.freeBytes() / disk.totalBytes();
-    boolean plain = Set.of(ClusterStatus.UNKNOWN, "ample").contains(disk.space());
-    String remark = plain ? "" : ", " + disk.space();
+    double percent = 100.0 * node.diskFreeBytes() / node.diskTotalBytes();
+    boolean plain = Set.of(RecordJson.UNKNOWN, "ample").contains(node.diskRoom());
+    String remark = plain ? "" : ", " + node.diskRoom();
     return String.format(
-        Locale.ROOT, "%s (%.0f%%)%s", Units.roundBytes(disk.freeBytes()), percent, remark);
+        Locale.ROOT, "%s (%.0f%%)%s", Units.roundBytes(node.diskFreeBytes()), percent, remark);
   }
 
   private static String age(long millis) {

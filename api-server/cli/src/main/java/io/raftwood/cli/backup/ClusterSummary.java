@@ -7,6 +7,7 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.server.response.StatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,12 +72,12 @@ public record ClusterSummary(
     }
     Map<String, String> addresses = session.ofNodes(status.addresses(node -> true));
     Set<String> up =
-        status.replicas().stream()
-            .filter(ClusterStatus.Replica::isCurrent)
-            .map(ClusterStatus.Replica::node)
+        status.response().replicas().stream()
+            .filter(replica -> ClusterStatus.isCurrent(replica.ageMillis()))
+            .map(StatusResponse.Replica::node)
             .collect(Collectors.toSet());
     List<Group> groups = new ArrayList<>();
-    for (ClusterStatus.Group group : dataGroups(status)) {
+    for (StatusResponse.Group group : dataGroups(status)) {
       String name = group.name();
       List<String> voters = group.voters();
       List<String> leaders = status.nodesIn(group, Set.of("leader"));
@@ -100,7 +101,7 @@ public record ClusterSummary(
               voting,
               Stream.concat(voting.stream(), voters.stream()).distinct().toList()));
     }
-    return new ClusterSummary(status.id(), map, List.copyOf(groups), addresses);
+    return new ClusterSummary(status.cluster().id(), map, List.copyOf(groups), addresses);
   }
 
   /** The slots that a view names. */
@@ -108,10 +109,10 @@ public record ClusterSummary(
     return new SlotRange(view.getIntValue("firstSlot"), view.getIntValue("endSlot"));
   }
 
-  private static List<ClusterStatus.Group> dataGroups(ClusterStatus status) {
-    return status.groups().stream()
+  private static List<StatusResponse.Group> dataGroups(ClusterStatus status) {
+    return status.cluster().groups().stream()
         .filter(group -> group.firstSlot() < group.endSlot() && !group.isCache())
-        .sorted(Comparator.comparingInt(ClusterStatus.Group::firstSlot))
+        .sorted(Comparator.comparingInt(StatusResponse.Group::firstSlot))
         .toList();
   }
 

@@ -4,6 +4,13 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.admin.NodeHealth;
+import io.raftwood.json.RecordJson;
+import io.raftwood.server.response.StatusResponse;
+import io.raftwood.server.response.StatusResponse.Cluster;
+import io.raftwood.server.response.StatusResponse.Group;
+import io.raftwood.server.response.StatusResponse.Node;
+import io.raftwood.server.response.StatusResponse.Replica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,41 +19,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The response of {@code GET /admin/status}. Unknown fields are ignored, and missing ones are 0,
- * empty or {@link #UNKNOWN}, so that the command line works with nodes of other versions.
+ * A node's {@link StatusResponse}, as the command line interprets it.
  *
- * @param map the cluster map as it was sent; empty, like {@code id}, until the node has joined
- * @param epoch of the cluster map
- * @param replicas all that the responding node knows of
- * @param alarms those of the responding node, one line each
- * @param moves the progress of migrations to key order, from 0 to 1, by group
+ * @param map the cluster map as it was sent, with any unknown members; empty until the node has
+ *     joined
+ * @param cluster the same map; without ID, nodes and groups until then
  */
-public record ClusterStatus(
-    Optional<JSONObject> map,
-    String id,
-    long epoch,
-    List<Node> nodes,
-    List<Group> groups,
-    List<Replica> replicas,
-    List<String> alarms,
-    int featureLevel,
-    int newestFeatureLevel,
-    Map<String, Double> moves,
-    boolean growing) {
+public record ClusterStatus(StatusResponse response, Optional<JSONObject> map, Cluster cluster) {
   public static final ApiRequest REQUEST = ApiRequest.read("/admin/status", Target.CLUSTER);
-
-  /** In place of a missing text. */
-  public static final String UNKNOWN = "-";
 
   /** The state of a node, and the role of a replica, whose last report is not current. */
   public static final String DOWN = "down";
-
-  /** The age up to which a report counts as current; nodes report twice a second. */
-  private static final long CURRENT_MILLIS = 3_000;
 
   /** How complete a status is. A node that has lost its disk or is partitioned would mislead. */
   public enum View {
@@ -59,88 +45,25 @@ public record ClusterStatus(
   }
 
   /**
-   * A node of the map.
-   *
-   * @param index counts its incarnations
-   * @param standing active, draining or leaving
-   * @param state up, down or never-started
-   * @param ageMillis of its last report
-   * @param responding whether this status is its own; false if it has no certificate
-   */
-  public record Node(
-      String name,
-      String http,
-      String raft,
-      int index,
-      String standing,
-      String version,
-      Disk disk,
-      String state,
-      long ageMillis,
-      String certificateExpires,
-      boolean responding) {}
-
-  /** The file system of a data directory; its {@code space} is ample, short, full or exhausted. */
-  public record Disk(long freeBytes, long totalBytes, String space) {}
-
-  /** A group of the map. */
-  public record Group(String name, int firstSlot, int endSlot, List<String> voters) {
-    public boolean isCache() {
-      return name.startsWith("cache-");
-    }
-  }
-
-  /**
-   * A replica's last report.
-   *
-   * @param role in lower case
-   * @param copy the progress of a snapshot transfer from the leader
-   */
-  public record Replica(
-      String node,
-      String group,
-      String role,
-      String leader,
-      long term,
-      long commitIndex,
-      long appliedIndex,
-      long revision,
-      long snapshotIndex,
-      long ageMillis,
-      Optional<JSONObject> copy) {
-    public boolean isCurrent() {
-      return ageMillis <= CURRENT_MILLIS;
-    }
-  }
-
-  /**
    * Reads a body.
    *
    * @throws JSONException when it is not a JSON object
    */
   public static ClusterStatus parse(String json) {
     JSONObject root = Objects.requireNonNullElse(JSON.parseObject(json), new JSONObject());
-    Optional<JSONObject> map = Optional.ofNullable(root.getJSONObject("cluster"));
-    JSONObject cluster = map.orElse(root);
+    StatusResponse response = RecordJson.read(root, StatusResponse.class);
+    root.put("id", root.getOrDefault("clusterId", ""));
     return new ClusterStatus(
-        map,
-        text(cluster, map.isPresent() ? "id" : "clusterId", ""),
-        cluster.getLongValue("epoch"),
-        list(cluster, "nodes", ClusterStatus::node),
-        list(cluster, "groups", ClusterStatus::group),
-        list(root, "replicas", ClusterStatus::replica),
-        list(root, "alarms", alarm -> text(alarm, "name") + " " + text(alarm, "detail")),
-        root.getIntValue("featureLevel", 1),
-        root.getIntValue("newestFeatureLevel", 1),
-        fractions(Objects.requireNonNullElse(root.getJSONObject("moves"), new JSONObject())),
-        root.getBooleanValue("growing"));
+        response,
+        Optional.ofNullable(root.getJSONObject("cluster")),
+        response.cluster().orElseGet(() -> RecordJson.read(root, Cluster.class)));
   }
 
   /** Classifies a response to {@link #REQUEST}. */
   public static View view(ApiResponse response) {
     try {
       ClusterStatus status = parse(response.text());
-      for (Group group : status.groups) {
+      for (Group group : status.cluster.groups()) {
         if (!group.isCache() && status.nodesIn(group, Set.of("leader")).isEmpty()) {
           return View.WITHOUT_LEADER;
         }
@@ -153,8 +76,8 @@ public record ClusterStatus(
 
   /** The names of the nodes that have one of {@code roles} in {@code group}. */
   public List<String> nodesIn(Group group, Set<String> roles) {
-    return replicas.stream()
-        .filter(replica -> replica.group.equals(group.name) && roles.contains(replica.role))
+    return response.replicas().stream()
+        .filter(replica -> replica.group().equals(group.name()) && roles.contains(role(replica)))
         .map(Replica::node)
         .toList();
   }
@@ -162,75 +85,32 @@ public record ClusterStatus(
   /** The HTTP addresses of the {@code wanted} nodes by name, in the map's order. */
   public Map<String, String> addresses(Predicate<Node> wanted) {
     Map<String, String> addresses = new LinkedHashMap<>();
-    nodes.stream().filter(wanted).forEach(node -> addresses.put(node.name, node.http));
+    cluster.nodes().stream()
+        .filter(wanted)
+        .forEach(node -> addresses.put(node.identity().name(), node.identity().http()));
     return addresses;
   }
 
-  private static Node node(JSONObject node) {
-    long age = node.getLongValue("ageMillis");
-    // Older nodes report no state, and the expiry of no certificate but their own.
-    String stateByAge = age <= CURRENT_MILLIS ? "up" : DOWN;
-    return new Node(
-        text(node, "name"),
-        text(node, "http"),
-        text(node, "raft"),
-        node.getIntValue("index"),
-        text(node, "standing"),
-        text(node, "version"),
-        new Disk(
-            node.getLongValue("diskFreeBytes"),
-            node.getLongValue("diskTotalBytes"),
-            text(node, "diskRoom")),
-        text(node, "state", node.containsKey("ageMillis") ? stateByAge : UNKNOWN),
-        age,
-        text(node, "certificateExpires", text(node, "certificateEnds")),
-        node.containsKey("certificateEnds"));
+  /** A node from before feature levels reports none. */
+  public int featureLevel() {
+    return Math.max(1, response.featureLevel());
   }
 
-  private static Group group(JSONObject group) {
-    JSONArray voters = Objects.requireNonNullElse(group.getJSONArray("voters"), new JSONArray());
-    return new Group(
-        text(group, "name"),
-        group.getIntValue("firstSlot"),
-        group.getIntValue("endSlot"),
-        voters.stream().map(String::valueOf).toList());
+  /** Up, down or never-started. Older nodes report only the age. */
+  public static String state(Node node) {
+    return node.ageMillis()
+        .filter(age -> node.state().equals(RecordJson.UNKNOWN))
+        .map(age -> isCurrent(age) ? "up" : DOWN)
+        .orElse(node.state());
   }
 
-  private static Replica replica(JSONObject replica) {
-    long age = replica.getLongValue("ageMillis");
-    boolean current = age <= CURRENT_MILLIS;
-    return new Replica(
-        text(replica, "node"),
-        text(replica, "group"),
-        current ? text(replica, "role").toLowerCase(Locale.ROOT) : DOWN,
-        current ? text(replica, "leader") : UNKNOWN,
-        replica.getLongValue("term"),
-        replica.getLongValue("commitIndex"),
-        replica.getLongValue("appliedIndex"),
-        replica.getLongValue("revision"),
-        replica.getLongValue("snapshotIndex"),
-        age,
-        Optional.ofNullable(replica.getJSONObject("copy")));
+  /** In lower case. */
+  public static String role(Replica replica) {
+    return isCurrent(replica.ageMillis()) ? replica.role().toLowerCase(Locale.ROOT) : DOWN;
   }
 
-  private static Map<String, Double> fractions(JSONObject object) {
-    Map<String, Double> fractions = new LinkedHashMap<>();
-    for (String key : object.keySet()) {
-      fractions.put(key, object.getDoubleValue(key));
-    }
-    return fractions;
-  }
-
-  private static String text(JSONObject object, String key) {
-    return text(object, key, UNKNOWN);
-  }
-
-  private static String text(JSONObject object, String key, String absent) {
-    return Objects.requireNonNullElse(object.getString(key), absent);
-  }
-
-  private static <T> List<T> list(JSONObject object, String key, Function<JSONObject, T> read) {
-    return objects(object, key).stream().map(read).toList();
+  public static boolean isCurrent(long ageMillis) {
+    return ageMillis <= NodeHealth.CURRENT.toMillis();
   }
 
   /** The objects in the array {@code key} of a node's response; none if it is missing. */

@@ -82,9 +82,9 @@ public final class NodeEndpoints {
     for (ApiResponse response :
         new NodeClient(identity).sendToEach(endpoints, PATIENCE, url -> ClusterStatus.REQUEST)) {
       if (response.ok()) {
-        ClusterStatus.parse(response.text()).nodes().stream()
-            .filter(ClusterStatus.Node::responding)
-            .forEach(node -> known.put(node.name(), response.endpoint()));
+        ClusterStatus.parse(response.text()).cluster().nodes().stream()
+            .filter(node -> node.certificateEnds().isPresent())
+            .forEach(node -> known.put(node.identity().name(), response.endpoint()));
       }
     }
     return known;

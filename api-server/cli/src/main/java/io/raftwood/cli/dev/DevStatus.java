@@ -87,10 +87,12 @@ record DevStatus(List<DevNode> nodes, NodeClient client) {
 
   private boolean leads(DevNode node) {
     return report(node).stream()
-        .flatMap(report -> report.status().replicas().stream())
+        .flatMap(report -> report.status().response().replicas().stream())
         .filter(replica -> replica.node().equals(node.name()))
         .anyMatch(
-            replica -> replica.group().equals(FIRST_GROUP) && replica.role().equals("leader"));
+            replica ->
+                replica.group().equals(FIRST_GROUP)
+                    && ClusterStatus.role(replica).equals("leader"));
   }
 
   private Optional<StatusReport> report(DevNode node) {

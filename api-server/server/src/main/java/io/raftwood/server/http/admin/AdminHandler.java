@@ -1,8 +1,5 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
-import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.NodeHealth;
@@ -11,7 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.raft.CopyProgress;
+import io.raftwood.json.RecordJson;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.server.client.Outcome;
@@ -19,6 +16,9 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.NodeIdentity;
+import io.raftwood.server.response.NodeVitals;
+import io.raftwood.server.response.StatusResponse;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,13 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * {@code admin/status} and {@code admin/check} as JSON, written from explicit maps: what is not
- * named here does not leave the node. Runs on I/O threads.
- */
+/** {@code admin/status} and {@code admin/check}. Runs on I/O threads. */
 public final class AdminHandler {
   private static final String JSON_TYPE = "application/json";
 
@@ -62,84 +58,64 @@ public final class AdminHandler {
                 .thenApply(groups -> json(groups.stream().map(AdminHandler::fields).toList())));
   }
 
-  private Map<String, Object> status() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    admin.clusterMap().ifPresent(map -> fields.put("cluster", fields(map)));
-    fields.put("featureLevel", admin.levels().level());
-    fields.put("newestFeatureLevel", admin.levels().newest());
-    fields.put("moves", admin.moves());
-    admin
-        .clusterMap()
-        .filter(map -> map.sharding().isGrowing())
-        .ifPresent(map -> fields.put("growing", true));
-    fields.put("alarms", admin.alarms().stream().map(AdminHandler::fields).toList());
-    List<ReplicaReport> replicas = admin.replicas();
+  private StatusResponse status() {
+    Optional<ClusterMap> map = admin.clusterMap();
     Set<String> down =
         admin.vitals().stream()
             .filter(node -> !node.up())
             .map(NodeHealth::node)
             .collect(Collectors.toSet());
-    fields.put("replicas", replicas.stream().map(report -> fields(report, down)).toList());
-    return fields;
+    return new StatusResponse(
+        map.map(this::cluster),
+        admin.levels().level(),
+        admin.levels().newest(),
+        admin.moves(),
+        map.map(known -> known.sharding().isGrowing()).filter(growing -> growing),
+        admin.alarms(),
+        admin.replicas().stream().map(report -> replica(report, down)).toList());
   }
 
-  private Map<String, Object> fields(ClusterMap map) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("id", map.clusterId());
-    fields.put("epoch", map.epoch());
-    Map<String, NodeHealth> vitals =
-        admin.vitals().stream().collect(Collectors.toMap(NodeHealth::node, Function.identity()));
+  private StatusResponse.Cluster cluster(ClusterMap map) {
     Map<String, Long> expiries = new HashMap<>();
     admin.samples().forEach(last -> expiries.put(last.node(), last.gauges().certificateExpires()));
-    fields.put(
-        "nodes",
+    return new StatusResponse.Cluster(
+        map.clusterId(),
+        map.epoch(),
         map.nodes().stream()
-            .map(node -> fields(node, Optional.ofNullable(vitals.get(node.name()))))
-            .map(node -> withCertificate(node, expiries))
-            .toList());
-    fields.put("groups", map.groups().stream().map(AdminHandler::fields).toList());
-    return fields;
+            .map(node -> node(node, expiries.getOrDefault(node.name(), 0L)))
+            .toList(),
+        map.groups().stream().map(AdminHandler::group).toList());
   }
 
-  /** Clients recognize the node that responds by {@code certificateEnds}: no other has it. */
-  private Map<String, Object> withCertificate(Map<String, Object> node, Map<String, Long> sampled) {
-    long expires = sampled.getOrDefault((String) node.get("name"), 0L);
-    if (expires > 0) {
-      node.put("certificateExpires", Instant.ofEpochSecond(expires).toString());
-    }
-    if (admin.controls().node().equals(node.get("name"))) {
-      admin
-          .controls()
-          .certificateEnds()
-          .map(Instant::toString)
-          .ifPresent(
-              end -> {
-                node.put("certificateExpires", end);
-                node.put("certificateEnds", end);
-              });
-    }
-    return node;
+  private StatusResponse.Node node(NodeRecord node, long sampledExpiry) {
+    Optional<NodeHealth> vitals = vitals(admin, node);
+    Optional<String> ownExpiry =
+        admin.controls().node().equals(node.name())
+            ? admin.controls().certificateEnds().map(Instant::toString)
+            : Optional.empty();
+    return new StatusResponse.Node(
+        NodeIdentity.of(node),
+        node.raft().toString(),
+        node.incarnation(),
+        node.index(),
+        node.starts(),
+        node.standing().token(),
+        state(node, vitals),
+        vitals.map(NodeHealth::ageMillis),
+        vitals.map(NodeVitals::of),
+        ownExpiry.or(() -> time(sampledExpiry)),
+        ownExpiry);
   }
 
-  private static Map<String, Object> fields(NodeRecord node, Optional<NodeHealth> vitals) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", node.name());
-    fields.put("http", node.http().toString());
-    fields.put("raft", node.raft().toString());
-    fields.put("incarnation", node.incarnation());
-    fields.put("index", node.index());
-    fields.put("starts", node.starts());
-    fields.put("standing", node.standing().token());
-    fields.put("state", state(node, vitals));
-    vitals.ifPresent(
-        known -> {
-          fields.put("ageMillis", known.ageMillis());
-          fields.put("version", known.figures().version());
-          fields.put("diskFreeBytes", known.figures().diskFreeBytes());
-          fields.put("diskTotalBytes", known.figures().diskTotalBytes());
-          fields.put("diskRoom", known.figures().space().token());
-        });
-    return fields;
+  /** Empty for 0, which stands for none. */
+  static Optional<String> time(long epochSecond) {
+    return epochSecond > 0
+        ? Optional.of(Instant.ofEpochSecond(epochSecond).toString())
+        : Optional.empty();
+  }
+
+  static Optional<NodeHealth> vitals(ClusterAdmin admin, NodeRecord node) {
+    return admin.vitals().stream().filter(one -> one.node().equals(node.name())).findFirst();
   }
 
   /** One word for operators: up, down, never-started. */
@@ -149,52 +125,29 @@ public final class AdminHandler {
         : vitals.filter(NodeHealth::up).isPresent() ? "up" : "down";
   }
 
-  private static Map<String, Object> fields(GroupRecord group) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", group.name());
-    fields.put("firstSlot", group.firstSlot());
-    fields.put("endSlot", group.endSlot());
-    fields.put("voters", group.voters());
-    fields.put("learners", group.learners());
-    return fields;
+  private static StatusResponse.Group group(GroupRecord group) {
+    return new StatusResponse.Group(
+        group.name(), group.firstSlot(), group.endSlot(), group.voters(), group.learners());
   }
 
   /** A node that is down is never shown as a leader, and its view of the leader is ignored. */
-  private static Map<String, Object> fields(ReplicaReport report, Set<String> down) {
+  private static StatusResponse.Replica replica(ReplicaReport report, Set<String> down) {
     ReplicaStatus status = report.status();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", report.node());
-    fields.put("ageMillis", report.ageMillis());
-    fields.put("group", status.group());
-    fields.put("role", report.current() ? status.role().name() : DOWN);
-    status
-        .leader()
-        .filter(leader -> report.current() && !down.contains(leader))
-        .ifPresent(leader -> fields.put("leader", leader));
-    fields.put("term", status.term());
-    fields.put("lastLogIndex", status.lastLogIndex());
-    fields.put("commitIndex", status.commitIndex());
-    fields.put("appliedIndex", status.appliedIndex());
-    fields.put("revision", status.revision());
-    fields.put("snapshotIndex", status.snapshotIndex());
-    report.copy().ifPresent(copy -> fields.put("copy", fields(copy)));
-    fields.put("voters", status.voters().stream().map(PeerId::toString).toList());
-    fields.put("learners", status.learners().stream().map(PeerId::toString).toList());
-    return fields;
-  }
-
-  static Map<String, Object> fields(CopyProgress copy) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("doneBytes", copy.doneBytes());
-    fields.put("leftBytes", copy.leftBytes());
-    return fields;
-  }
-
-  private static Map<String, Object> fields(Alarm alarm) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", alarm.name());
-    fields.put("detail", alarm.detail());
-    return fields;
+    return new StatusResponse.Replica(
+        report.node(),
+        report.ageMillis(),
+        status.group(),
+        report.current() ? status.role().name() : DOWN,
+        status.leader().filter(leader -> report.current() && !down.contains(leader)),
+        status.term(),
+        status.lastLogIndex(),
+        status.commitIndex(),
+        status.appliedIndex(),
+        status.revision(),
+        status.snapshotIndex(),
+        report.copy(),
+        status.voters().stream().map(PeerId::toString).toList(),
+        status.learners().stream().map(PeerId::toString).toList());
   }
 
   private static Map<String, Object> fields(GroupCheck check) {
@@ -216,7 +169,6 @@ public final class AdminHandler {
   }
 
   static Reply json(Object value) {
-    byte[] text = JSON.toJSONBytes(value, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return Reply.body(Outcome.OK, RecordJson.write(value).concat(Bytes.utf8("\n")), JSON_TYPE);
   }
 }

@@ -1,11 +1,8 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -26,7 +23,6 @@ import java.util.function.Function;
  * shows the desired state, which may not be reached yet. Runs on I/O threads.
  */
 public final class ChangeHandler {
-  private static final String JSON_TYPE = "application/json";
 
   private final ClusterAdmin admin;
 
@@ -162,8 +158,7 @@ public final class ChangeHandler {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("epoch", response.epoch());
     fields.put("groups", response.groups().stream().map(ChangeHandler::fields).toList());
-    byte[] text = JSON.toJSONBytes(fields, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return AdminHandler.json(fields);
   }
 
   private static Map<String, Object> fields(GroupPreference group) {

@@ -19,10 +19,9 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.GrowthResponse;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -104,74 +103,57 @@ public final class GrowthHandler {
     ClusterMap map = survey.map();
     Optional<GrowthStep> next = GrowthStep.next(survey);
     List<ReplicaReport> reports = admin.replicas();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("epoch", map.epoch());
-    fields.put("done", next.isEmpty());
-    fields.put("blocked", next.filter(GrowthStep::blocked).isPresent());
-    next.ifPresent(step -> fields.put("waitingFor", step.text()));
-    fields.put(
-        "steps",
-        Stream.concat(pins.steps().stream(), GrowthPath.of(map).steps().stream()).toList());
-    fields.put("warnings", plan.warnings());
-    map.sharding().pending().ifPresent(split -> fields.put("split", fields(split)));
-    map.sharding()
-        .goal()
-        .ifPresent(
-            goal ->
-                fields.put(
-                    "goal",
-                    goal.targets().stream().map(target -> fields(pinned, target)).toList()));
-    fields.put(
-        "groups", map.dataGroups().stream().map(group -> fields(survey, group, reports)).toList());
-    return AdminHandler.json(fields);
+    return AdminHandler.json(
+        new GrowthResponse(
+            map.epoch(),
+            next.isEmpty(),
+            next.filter(GrowthStep::blocked).isPresent(),
+            next.map(GrowthStep::text),
+            Stream.concat(pins.steps().stream(), GrowthPath.of(map).steps().stream()).toList(),
+            plan.warnings(),
+            map.sharding().pending().map(GrowthHandler::pending),
+            map.sharding()
+                .goal()
+                .map(goal -> goal.targets().stream().map(target -> shard(pinned, target)).toList()),
+            map.dataGroups().stream().map(group -> group(survey, group, reports)).toList()));
   }
 
-  private static Map<String, Object> fields(GroupSplit split) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("parent", split.parent());
-    fields.put("child", split.child());
-    fields.put("slot", split.cut());
-    fields.put("stage", split.stage().name().toLowerCase(Locale.ROOT));
-    return fields;
+  private static GrowthResponse.Split pending(GroupSplit split) {
+    return new GrowthResponse.Split(
+        split.parent(), split.child(), split.cut(), split.stage().name().toLowerCase(Locale.ROOT));
   }
 
-  private static Map<String, Object> fields(Survey survey, GrowthGoal.Target target) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("firstSlot", target.slots().from());
-    fields.put("endSlot", target.slots().to());
-    fields.put("voters", target.voters());
-    fields.put("bytes", survey.bytes(target));
-    fields.put("databases", survey.pinnedIn(target.slots()));
-    return fields;
+  private static GrowthResponse.Shard shard(Survey survey, GrowthGoal.Target target) {
+    return new GrowthResponse.Shard(
+        target.slots().from(),
+        target.slots().to(),
+        target.voters(),
+        survey.bytes(target),
+        survey.pinnedIn(target.slots()));
   }
 
-  private static Map<String, Object> fields(
+  private static GrowthResponse.Group group(
       Survey survey, GroupRecord group, List<ReplicaReport> reports) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", group.name());
-    fields.putAll(fields(survey, GrowthGoal.Target.of(group)));
-    fields.put("settled", survey.unsettled(group).isEmpty());
-    fields.put(
-        "replicas",
+    return new GrowthResponse.Group(
+        group.name(),
+        shard(survey, GrowthGoal.Target.of(group)),
+        survey.unsettled(group).isEmpty(),
         survey.replicas(group).entrySet().stream()
-            .map(one -> fields(one.getKey(), one.getValue(), reports))
+            .map(one -> replica(one.getKey(), one.getValue(), reports))
             .toList());
-    return fields;
   }
 
-  private static Map<String, Object> fields(
+  private static GrowthResponse.Replica replica(
       String node, NodeUsage.Replica replica, List<ReplicaReport> reports) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", node);
-    fields.put("bytes", replica.bytes());
-    fields.put("settled", replica.state() == NodeUsage.State.SETTLED);
-    fields.put("state", replica.state().token());
-    fields.put("sweptRows", replica.sweptRows());
-    reports.stream()
-        .filter(
-            report -> report.node().equals(node) && report.status().group().equals(replica.group()))
-        .flatMap(report -> report.copy().stream())
-        .forEach(copy -> fields.put("copy", AdminHandler.fields(copy)));
-    return fields;
+    return new GrowthResponse.Replica(
+        node,
+        replica.bytes(),
+        replica.state() == NodeUsage.State.SETTLED,
+        replica.state().token(),
+        replica.sweptRows(),
+        reports.stream()
+            .filter(one -> one.node().equals(node) && one.status().group().equals(replica.group()))
+            .flatMap(report -> report.copy().stream())
+            .findFirst());
   }
 }

@@ -1,10 +1,7 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -16,7 +13,6 @@ import java.util.stream.Collectors;
 
 /** {@code admin/level}: the cluster's feature level, and its raise. Runs on I/O threads. */
 public final class LevelHandler {
-  private static final String JSON_TYPE = "application/json";
 
   private final LevelAdmin levels;
 
@@ -53,8 +49,7 @@ public final class LevelHandler {
     fields.put("level", report.level());
     fields.put("newest", report.newest());
     fields.put("nodes", report.nodes().stream().map(LevelHandler::fields).toList());
-    byte[] text = JSON.toJSONBytes(fields, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return AdminHandler.json(fields);
   }
 
   private static Map<String, Object> fields(LevelReport.Node node) {

@@ -1,11 +1,8 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.EffectiveSetting;
 import io.raftwood.admin.LogLevel;
 import io.raftwood.admin.NodeControls;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -23,7 +20,6 @@ import java.util.TreeMap;
  * levels of this node only. Runs on I/O threads.
  */
 public final class NodeControlHandler {
-  private static final String JSON_TYPE = "application/json";
   private static final String LOGGER_FORM = "[A-Za-z0-9_.$-]{1,200}";
   private static final String ROOT = "root";
 
@@ -39,9 +35,15 @@ public final class NodeControlHandler {
   public List<Route> routes() {
     return List.of(
         Route.only(
-            "GET", "admin/config", OutcomeGroup.ADMIN, call -> call.respond(json(settings()))),
+            "GET",
+            "admin/config",
+            OutcomeGroup.ADMIN,
+            call -> call.respond(AdminHandler.json(settings()))),
         Route.only(
-            "GET", "admin/log-levels", OutcomeGroup.ADMIN, call -> call.respond(json(levels()))),
+            "GET",
+            "admin/log-levels",
+            OutcomeGroup.ADMIN,
+            call -> call.respond(AdminHandler.json(levels()))),
         Route.only(
             "POST", "admin/log-level", OutcomeGroup.ADMIN, call -> call.respond(change(call))));
   }
@@ -81,12 +83,7 @@ public final class NodeControlHandler {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "logger");
     }
     return controls.changeLogLevel(logger, level)
-        ? json(levels())
+        ? AdminHandler.json(levels())
         : Reply.of(Outcome.NO_SUCH_LOGGER, logger);
-  }
-
-  private static Reply json(Object value) {
-    byte[] text = JSON.toJSONBytes(value, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }
 }

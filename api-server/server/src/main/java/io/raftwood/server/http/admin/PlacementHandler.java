@@ -1,15 +1,13 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.ClusterAdmin;
-import io.raftwood.admin.NodeHealth;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.server.client.Outcome;
@@ -17,7 +15,10 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.time.Instant;
+import io.raftwood.server.response.GroupResponse;
+import io.raftwood.server.response.GroupResponse.Hosts;
+import io.raftwood.server.response.NodeIdentity;
+import io.raftwood.server.response.NodeResponse;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class PlacementHandler {
 
   public List<Route> routes() {
     return List.of(
-        onMap("admin/nodes", (map, call) -> json(nodes(map))),
+        onMap("admin/nodes", (map, call) -> AdminHandler.json(nodes(map))),
         onMap("admin/groups", this::groups),
         onMap(
             "admin/table",
@@ -66,42 +67,31 @@ public final class PlacementHandler {
                     .orElseGet(() -> Reply.of(Outcome.NOT_READY))));
   }
 
-  private List<Map<String, Object>> nodes(ClusterMap map) {
+  private List<NodeResponse> nodes(ClusterMap map) {
     List<ReplicaReport> replicas = admin.replicas();
-    return map.nodes().stream().map(node -> fields(map, node, replicas)).toList();
+    return map.nodes().stream().map(node -> node(map, node, replicas)).toList();
   }
 
-  private Optional<NodeHealth> vitals(String node) {
-    return admin.vitals().stream().filter(one -> one.node().equals(node)).findFirst();
+  private String state(NodeRecord node) {
+    return AdminHandler.state(node, AdminHandler.vitals(admin, node));
   }
 
-  private Map<String, Object> fields(
-      ClusterMap map, NodeRecord node, List<ReplicaReport> replicas) {
-    List<ReplicaReport> own =
+  private NodeResponse node(ClusterMap map, NodeRecord node, List<ReplicaReport> replicas) {
+    return new NodeResponse(
+        NodeIdentity.of(node),
+        node.raft().toString(),
+        node.standing().token(),
+        AdminHandler.time(node.certificatesFrom()),
+        state(node),
+        names(map, group -> group.voters().contains(node.name())),
+        names(map, group -> group.learners().contains(node.name())),
         replicas.stream()
-            .filter(report -> report.node().equals(node.name()))
-            .filter(ReplicaReport::current)
-            .toList();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", node.name());
-    fields.put("http", node.http().toString());
-    fields.put("raft", node.raft().toString());
-    fields.put("standing", node.standing().token());
-    if (node.certificatesFrom() > 0) {
-      fields.put("certificatesFrom", Instant.ofEpochSecond(node.certificatesFrom()).toString());
-    }
-    fields.put("state", AdminHandler.state(node, vitals(node.name())));
-    fields.put("votes", names(map, group -> group.voters().contains(node.name())));
-    fields.put("learns", names(map, group -> group.learners().contains(node.name())));
-    fields.put(
-        "leads",
-        own.stream()
+            .filter(report -> report.node().equals(node.name()) && report.current())
             .map(ReplicaReport::status)
             .filter(status -> status.role() == ReplicaStatus.Role.LEADER)
             .map(ReplicaStatus::group)
             .sorted()
             .toList());
-    return fields;
   }
 
   private static List<String> names(ClusterMap map, Predicate<GroupRecord> which) {
@@ -111,64 +101,50 @@ public final class PlacementHandler {
   private Reply groups(ClusterMap map, ApiExchange call) {
     Optional<String> only = AdminParameters.optional(call, "group");
     List<ReplicaReport> replicas = admin.replicas();
-    List<Map<String, Object>> groups =
+    List<GroupResponse> groups =
         map.begunGroups().stream()
             .filter(group -> only.isEmpty() || only.get().equals(group.name()))
-            .map(group -> fields(map, group, replicas))
+            .map(group -> group(map, group, replicas))
             .toList();
     return only.isPresent() && groups.isEmpty()
         ? Reply.of(Outcome.NO_SUCH_GROUP, only.get())
-        : json(groups);
+        : AdminHandler.json(groups);
   }
 
-  private Map<String, Object> fields(
-      ClusterMap map, GroupRecord group, List<ReplicaReport> replicas) {
+  private GroupResponse group(ClusterMap map, GroupRecord group, List<ReplicaReport> replicas) {
     Optional<ReplicaReport> leader =
         replicas.stream()
             .filter(ReplicaReport::current)
             .filter(report -> report.status().group().equals(group.name()))
             .filter(report -> report.status().role() == ReplicaStatus.Role.LEADER)
             .max(Comparator.comparingLong(report -> report.status().term()));
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", group.name());
-    fields.put("firstSlot", group.firstSlot());
-    fields.put("endSlot", group.endSlot());
-    fields.put("settled", admin.settled(group.name()));
-    leader.ifPresent(report -> fields.put("leader", report.node()));
-    fields.put("down", down(map, group));
-    fields.put("wanted", hosts(group.voters(), group.learners()));
-    leader.ifPresent(
-        report ->
-            fields.put(
-                "actual",
-                hosts(
-                    names(map, report.status().voters()), names(map, report.status().learners()))));
-    Map<String, Object> copies = new LinkedHashMap<>();
+    Map<String, CopyProgress> copies = new LinkedHashMap<>();
     for (ReplicaReport report : replicas) {
       if (report.status().group().equals(group.name())) {
-        report.copy().ifPresent(copy -> copies.put(report.node(), AdminHandler.fields(copy)));
+        report.copy().ifPresent(copy -> copies.put(report.node(), copy));
       }
     }
-    if (!copies.isEmpty()) {
-      fields.put("copies", copies);
-    }
-    return fields;
+    return new GroupResponse(
+        group.name(),
+        group.firstSlot(),
+        group.endSlot(),
+        admin.settled(group.name()),
+        leader.map(ReplicaReport::node),
+        down(map, group),
+        new Hosts(group.voters(), group.learners()),
+        leader
+            .map(ReplicaReport::status)
+            .map(status -> new Hosts(names(map, status.voters()), names(map, status.learners()))),
+        copies.isEmpty() ? Optional.empty() : Optional.of(copies));
   }
 
   /** The group's nodes that are down. */
   private List<String> down(ClusterMap map, GroupRecord group) {
     return map.nodes().stream()
         .filter(node -> group.hostedBy(node.name()))
-        .filter(node -> AdminHandler.state(node, vitals(node.name())).equals("down"))
+        .filter(node -> state(node).equals("down"))
         .map(NodeRecord::name)
         .toList();
-  }
-
-  private static Map<String, Object> hosts(List<String> voters, List<String> learners) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("voters", voters);
-    fields.put("learners", learners);
-    return fields;
   }
 
   /** The node names of {@code peers}; a peer that matches no node is shown by its peer ID. */
@@ -199,7 +175,9 @@ public final class PlacementHandler {
             admin
                 .snapshot(group, progress)
                 .thenApply(
-                    reports -> json(reports.stream().map(PlacementHandler::fields).toList())));
+                    reports ->
+                        AdminHandler.json(
+                            reports.stream().map(PlacementHandler::fields).toList())));
   }
 
   private static Map<String, Object> fields(SnapshotReport report) {
@@ -209,10 +187,5 @@ public final class PlacementHandler {
     fields.put("done", report.done());
     fields.put("detail", report.detail());
     return fields;
-  }
-
-  private static Reply json(Object value) {
-    byte[] text = JSON.toJSONBytes(value, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }
 }

@@ -1,10 +1,6 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.NodeControls;
-import io.raftwood.bytes.Bytes;
-import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.SlowLog;
 import io.raftwood.server.client.SlowRequest;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -17,7 +13,6 @@ import java.util.Map;
 
 /** {@code admin/slowlog}: the slow log of this node only. Runs on I/O threads. */
 public final class SlowLogHandler {
-  private static final String JSON_TYPE = "application/json";
 
   private final NodeControls controls;
   private final SlowLog slow;
@@ -39,8 +34,7 @@ public final class SlowLogHandler {
     fields.put("thresholdMillis", slow.threshold().toMillis());
     fields.put("total", slow.total());
     fields.put("requests", slow.newestFirst().stream().map(SlowLogHandler::fields).toList());
-    byte[] text = JSON.toJSONBytes(fields, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return AdminHandler.json(fields);
   }
 
   private static Map<String, Object> fields(SlowRequest request) {

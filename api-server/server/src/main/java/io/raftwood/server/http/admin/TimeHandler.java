@@ -1,11 +1,7 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.TimeAdmin;
 import io.raftwood.admin.TimeAdmin.GroupTime;
-import io.raftwood.bytes.Bytes;
-import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -40,8 +36,7 @@ public final class TimeHandler {
 
   private static Reply json(List<GroupTime> groups, boolean counted) {
     List<Map<String, Object>> all = groups.stream().map(group -> fields(group, counted)).toList();
-    byte[] text = JSON.toJSONBytes(all, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), "application/json");
+    return AdminHandler.json(all);
   }
 
   private static Map<String, Object> fields(GroupTime group, boolean counted) {

@@ -1,7 +1,5 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -47,7 +45,6 @@ import java.util.function.Function;
  * {@link PasswordWork}; neither it nor its hash is ever returned. Runs on I/O threads.
  */
 public final class UserHandler {
-  private static final String JSON_TYPE = "application/json";
   private static final String DATABASES = "databases";
   private static final String CHANNELS = "channels";
 
@@ -97,8 +94,7 @@ public final class UserHandler {
       user.oldPassword().ifPresent(hash -> fields.put("oldPassword", shown(uses.next())));
       users.add(fields);
     }
-    byte[] text = JSON.toJSONBytes(users, JSONWriter.Feature.PrettyFormat);
-    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return AdminHandler.json(users);
   }
 
   private static Map<String, Object> shown(PasswordUse use) {
