@@ -73,10 +73,10 @@ class AdminCommandTest {
     ClusterStatus report =
         ClusterStatus.parse("{\"clusterId\":\"x\",\"epoch\":2,\"nodes\":[{\"name\":\"a\"}]}");
 
-    assertThat(report.id()).isEqualTo("x");
-    assertThat(report.nodes()).hasSize(1);
-    assertThat(report.replicas()).isEmpty();
-    assertThat(ClusterStatus.parse("{}").id()).isEmpty();
+    assertThat(report.cluster().id()).isEqualTo("x");
+    assertThat(report.cluster().nodes()).hasSize(1);
+    assertThat(report.response().replicas()).isEmpty();
+    assertThat(ClusterStatus.parse("{}").cluster().id()).isEmpty();
   }
 
   @Test
