@@ -38,6 +38,13 @@ record OpenApiDocument(JSONObject root) {
     return place;
   }
 
+  /** The schema of the successful JSON response of {@code path}, which has one method. */
+  JSONObject response(String path) {
+    JSONObject methods = at(root, "paths", path);
+    String method = methods.keySet().iterator().next();
+    return at(methods, method, "responses", "200", "content", "application/json", "schema");
+  }
+
   private JSONObject resolve(String reference) {
     return at(root, reference.substring("#/".length()).split("/", 0));
   }
