@@ -4,6 +4,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.SlotRule;
@@ -38,7 +39,7 @@ public record SlotRules(ClusterAdmin admin) {
                   "hash tags need feature level %d; 'raftwood admin level' says what is missing"
                       .formatted(Feature.SPLITS.level())));
     }
-    return propose(new ClusterCommand.SetRule(rule.in(0), false), deadline);
+    return propose(new ShardingCommand.SetRule(rule.in(0), false), deadline);
   }
 
   /**
@@ -47,7 +48,7 @@ public record SlotRules(ClusterAdmin admin) {
    * @param force whether to go on although requests that were seen would break
    */
   public CompletableFuture<Optional<String>> begin(
-      ClusterCommand.SetPins pins, boolean force, Deadline deadline) {
+      ShardingCommand.SetPins pins, boolean force, Deadline deadline) {
     if (force) {
       return propose(pins, deadline);
     }
@@ -86,7 +87,7 @@ public record SlotRules(ClusterAdmin admin) {
     missing.keySet().removeAll(sharding().rule().pins().keySet());
     return missing.isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : propose(new ClusterCommand.SetPins(missing, Set.of()), deadline)
+        : propose(new ShardingCommand.SetPins(missing, Set.of()), deadline)
             .thenCompose(
                 unlessRefused(
                     () -> await(now -> now.pins().keySet().containsAll(pins.keySet()), deadline)));

@@ -61,12 +61,18 @@ public final class Variants<T> implements Layout<T> {
    * @throws IllegalStateException when a record of the sealed type has no tag
    */
   public Variants<T> exhaustive() {
-    for (Class<?> permitted : type.getPermittedSubclasses()) {
-      if (Arrays.stream(variants).noneMatch(variant -> variant.type == permitted)) {
-        throw new IllegalStateException(permitted.getName() + " has no tag");
-      }
-    }
+    requireTag(type);
     return this;
+  }
+
+  private void requireTag(Class<?> kind) {
+    if (Arrays.stream(variants).anyMatch(variant -> variant.type == kind)) {
+      return;
+    }
+    if (!kind.isSealed()) {
+      throw new IllegalStateException(kind.getName() + " has no tag");
+    }
+    Arrays.stream(kind.getPermittedSubclasses()).forEach(this::requireTag);
   }
 
   /** As {@link Layout#inFormat}, with one virtual call less. */

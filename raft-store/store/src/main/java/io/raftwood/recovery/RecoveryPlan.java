@@ -2,7 +2,7 @@ package io.raftwood.recovery;
 
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import java.util.List;
 import java.util.Optional;
@@ -76,8 +76,8 @@ public record RecoveryPlan(
   }
 
   /** The command that records this recovery in the meta group. */
-  public ClusterCommand.RecoverCluster command() {
-    return new ClusterCommand.RecoverCluster(
+  public MembershipCommand.RecoverCluster command() {
+    return new MembershipCommand.RecoverCluster(
         formation,
         groups.stream()
             .map(choice -> new GroupPreference(choice.group(), List.of(choice.node())))

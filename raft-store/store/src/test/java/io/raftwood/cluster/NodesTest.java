@@ -3,17 +3,18 @@ package io.raftwood.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.command.CacheRosterCommand.RegisterCache;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.AddNode;
-import io.raftwood.cluster.command.ClusterCommand.ChangePlacement;
-import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
-import io.raftwood.cluster.command.ClusterCommand.RegisterCache;
-import io.raftwood.cluster.command.ClusterCommand.RegisterIncarnation;
-import io.raftwood.cluster.command.ClusterCommand.RemoveNode;
-import io.raftwood.cluster.command.ClusterCommand.RevokeCertificates;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.MembershipCommand.AddNode;
+import io.raftwood.cluster.command.MembershipCommand.ForgetNode;
+import io.raftwood.cluster.command.MembershipCommand.RegisterIncarnation;
+import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
+import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
+import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
@@ -34,7 +35,7 @@ class NodesTest {
   private long revision;
 
   NodesTest() {
-    apply(new ClusterCommand.FormCluster(Formations.of(3, 2)));
+    apply(new MembershipCommand.FormCluster(Formations.of(3, 2)));
   }
 
   @Test
@@ -58,7 +59,7 @@ class NodesTest {
     assertThat(apply(new RevokeCertificates("n4", 300))).isEqualTo(accepted(false));
     assertThat(apply(new RevokeCertificates("n9", 300)))
         .isEqualTo(new ClusterResult.UnknownNode("n9"));
-    apply(new ClusterCommand.RecordStart("n4", node("n4").incarnation(), 99));
+    apply(new MembershipCommand.RecordStart("n4", node("n4").incarnation(), 99));
     assertThat(node("n4").certificatesFrom()).isEqualTo(300);
     assertThat(node("n1").certificatesFrom()).isZero();
     assertThat(apply(new RevokeCertificates("n4", 0))).isEqualTo(accepted(true));
@@ -106,7 +107,7 @@ class NodesTest {
         .isInstanceOf(ClusterResult.InvalidPlacement.class);
     assertThat(apply(new ForgetNode("n4"))).isEqualTo(accepted(true));
     assertThat(map().node("n4")).isEmpty();
-    assertThat(apply(new ClusterCommand.RecordStart("n4", Formations.incarnation(4), 9)))
+    assertThat(apply(new MembershipCommand.RecordStart("n4", Formations.incarnation(4), 9)))
         .isEqualTo(new ClusterResult.UnknownNode("n4"));
   }
 

@@ -3,10 +3,13 @@ package io.raftwood.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
@@ -33,13 +36,13 @@ class RecoverClusterTest {
   private long revision;
 
   RecoverClusterTest() {
-    apply(new ClusterCommand.FormCluster(Formations.of(5, 2)));
+    apply(new MembershipCommand.FormCluster(Formations.of(5, 2)));
     for (int i = 1; i <= 3; i++) {
       apply(
-          new ClusterCommand.RegisterCache(
+          new CacheRosterCommand.RegisterCache(
               "n" + i, Formations.incarnation(i), Formations.incarnation(100 + i)));
     }
-    apply(new ClusterCommand.BeginCacheEpoch("cache-0", false));
+    apply(new CacheRosterCommand.BeginCacheEpoch("cache-0", false));
   }
 
   private static Formation.Member renamed(Formation.Member member) {
@@ -75,14 +78,15 @@ class RecoverClusterTest {
     recover();
     String old = Formations.incarnation(1);
 
-    assertThat(apply(new ClusterCommand.RecordStart("n1", old, 99)))
+    assertThat(apply(new MembershipCommand.RecordStart("n1", old, 99)))
         .isEqualTo(new ClusterResult.UnknownNode("n1"));
     apply(
-        new ClusterCommand.AddNode(
+        new MembershipCommand.AddNode(
             "n1", new NodeAddress("127.0.0.1", 8081), new NodeAddress("127.0.0.1", 9081)));
-    assertThat(apply(new ClusterCommand.RegisterIncarnation("n1", old, 99)))
+    assertThat(apply(new MembershipCommand.RegisterIncarnation("n1", old, 99)))
         .isInstanceOf(ClusterResult.Superseded.class);
-    assertThat(apply(new ClusterCommand.RegisterIncarnation("n1", Formations.incarnation(77), 0)))
+    assertThat(
+            apply(new MembershipCommand.RegisterIncarnation("n1", Formations.incarnation(77), 0)))
         .isEqualTo(new ClusterResult.Registered(1, map().epoch()));
   }
 
@@ -90,7 +94,7 @@ class RecoverClusterTest {
   void survivorsThatWereToLeaveStay() {
     for (String name : List.of("n4", "n5")) {
       apply(
-          new ClusterCommand.ChangePlacement(
+          new PlacementCommand.ChangePlacement(
               List.of(new MemberStateChange(name, MemberState.DRAINING)), List.of(), 0));
     }
 
@@ -104,14 +108,14 @@ class RecoverClusterTest {
     ClusterMap before = map();
     Formation stranger = new Formation(2, List.of(Formations.member(9)));
 
-    assertThat(apply(new ClusterCommand.RecoverCluster(stranger, List.of())))
+    assertThat(apply(new MembershipCommand.RecoverCluster(stranger, List.of())))
         .isEqualTo(new ClusterResult.UnknownNode("n9"));
     assertThat(map()).isEqualTo(before);
   }
 
   private ClusterResult recover() {
     return apply(
-        new ClusterCommand.RecoverCluster(
+        new MembershipCommand.RecoverCluster(
             SURVIVORS,
             List.of(
                 new GroupPreference("meta", List.of("n5")),

@@ -7,6 +7,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -58,7 +59,7 @@ class DepartureTest {
     assertThat(told).isEmpty();
     leadsMeta = true;
     departures.tick();
-    assertThat(told).containsExactly(new ClusterCommand.ForgetNode("n4"));
+    assertThat(told).containsExactly(new MembershipCommand.ForgetNode("n4"));
   }
 
   @Test

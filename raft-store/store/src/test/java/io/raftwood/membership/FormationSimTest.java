@@ -7,6 +7,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.cluster.machine.ClusterMachine;
@@ -185,7 +186,7 @@ class FormationSimTest {
     Meta(World world, Formation formation) {
       this.world = world;
       this.formation = formation;
-      apply(new ClusterCommand.FormCluster(formation));
+      apply(new MembershipCommand.FormCluster(formation));
     }
 
     boolean available() {
@@ -318,7 +319,7 @@ class FormationSimTest {
         recorded = true;
         ClusterResult result =
             meta.apply(
-                new ClusterCommand.RecordStart(self.name(), self.incarnation(), self.starts()));
+                new MembershipCommand.RecordStart(self.name(), self.incarnation(), self.starts()));
         assertThat(result)
             .as("seed %d: %s", node.world.seed, self)
             .isInstanceOf(ClusterResult.Accepted.class);

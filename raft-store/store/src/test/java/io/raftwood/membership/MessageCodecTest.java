@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -89,7 +89,7 @@ class MessageCodecTest {
         new ClusterCommandRequest(
             FORMATION.clusterId(),
             Optional.of(Bytes.of(1, 2, 3)),
-            new ClusterCommand.RecordStart("n1", FRESH.incarnation(), 3));
+            new MembershipCommand.RecordStart("n1", FRESH.incarnation(), 3));
     check(request.encode(), request, ClusterCommandRequest::decode, ClusterCommandRequest::encode);
     for (ClusterCommandReply reply :
         List.of(

@@ -7,6 +7,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -65,7 +66,7 @@ class MetaServicesTest {
     follower.role = ReplicaStatus.Role.FOLLOWER;
     ClusterCommands commands = commands(follower, meta);
     ClusterCommand record =
-        new ClusterCommand.RecordStart("n1", FORMATION.members().get(0).incarnation(), 1);
+        new MembershipCommand.RecordStart("n1", FORMATION.members().get(0).incarnation(), 1);
     int decided = 0;
     for (int i = 0; i < 4; i++) {
       ClusterCommandReply reply =
@@ -85,7 +86,7 @@ class MetaServicesTest {
   void commandsOfAnotherClusterAreNotProposed() {
     found();
     ClusterCommand record =
-        new ClusterCommand.RecordStart("n1", FORMATION.members().get(0).incarnation(), 1);
+        new MembershipCommand.RecordStart("n1", FORMATION.members().get(0).incarnation(), 1);
     ClusterCommandReply reply =
         commands(meta, meta).attempt(Formations.incarnation(9), record, Optional.empty()).join();
     assertThat(reply)
@@ -147,7 +148,7 @@ class MetaServicesTest {
     commands(meta, meta)
         .attempt(
             CLUSTER,
-            new ClusterCommand.RegisterIncarnation("n1", Formations.incarnation(70), 0),
+            new MembershipCommand.RegisterIncarnation("n1", Formations.incarnation(70), 0),
             Optional.empty())
         .join();
     Optional<JoinOutcome.Refused> refused =

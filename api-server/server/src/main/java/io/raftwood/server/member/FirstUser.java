@@ -3,8 +3,9 @@ package io.raftwood.server.member;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.Users;
@@ -151,7 +152,7 @@ public final class FirstUser {
     }
     PasswordHash hash =
         PasswordHash.of(password, config.auth().iterations(), random(PasswordHash.SALT_BYTES));
-    return new ClusterCommand.PutUser(account.rule(), account.name(), account.roles(), hash);
+    return new UsersCommand.PutUser(account.rule(), account.name(), account.roles(), hash);
   }
 
   /** The file is on disk before the user exists, or a crash could lock everybody out. */

@@ -7,6 +7,7 @@ import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.kv.machine.RuleCheck;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -103,7 +104,7 @@ public final class RuleDriver {
     ClusterMap map = cluster.map().orElseThrow();
     RuleChange change = map.sharding().ruleChange();
     if (change.version() == 0 && wantsTags() && Feature.SPLITS.isEnabledAt(levels.level())) {
-      once("default", () -> tell(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true)));
+      once("default", () -> tell(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, true)));
     }
     for (GroupRecord group : map.dataGroups()) {
       replicas
@@ -125,7 +126,7 @@ public final class RuleDriver {
     }
     String passed = change.isFenced() ? "verified" : "checked";
     return logged(obstacle.isEmpty() ? passed : "refused")
-        .thenCompose(now -> tell(new ClusterCommand.RuleChecked(change.version(), obstacle)));
+        .thenCompose(now -> tell(new ShardingCommand.RuleChecked(change.version(), obstacle)));
   }
 
   /** Logs a step; completes when the next one may follow. */

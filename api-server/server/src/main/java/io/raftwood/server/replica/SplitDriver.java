@@ -3,7 +3,7 @@ package io.raftwood.server.replica;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupSplit;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.check.SnapshotRequests;
@@ -173,7 +173,7 @@ public final class SplitDriver {
   /** Proposes {@code step}; completes when this node's map shows the result. */
   private CompletableFuture<Void> tell(SplitStep step) {
     Deadline deadline = Deadline.after(STEP_TIME);
-    return meta.propose(new ClusterCommand.ChangeSplit(step), deadline)
+    return meta.propose(new ShardingCommand.ChangeSplit(step), deadline)
         .thenCompose(result -> meta.catchUp(deadline));
   }
 

@@ -3,8 +3,8 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.server.client.access.CredentialCheckTest;
@@ -260,7 +260,7 @@ class AccessEndpointsTest {
     server
         .admin
         .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash))
+        .propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash))
         .join();
   }
 

@@ -6,8 +6,8 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.memory.ByteBudget;
@@ -463,7 +463,7 @@ class BatchEndpointTest {
     server
         .admin
         .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(role), hash))
+        .propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(role), hash))
         .join();
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
@@ -66,7 +66,7 @@ class ClientCertificatesTest {
     server
         .admin
         .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), password))
+        .propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(roles), password))
         .join();
   }
 

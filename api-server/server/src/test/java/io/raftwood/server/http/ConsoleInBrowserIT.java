@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.level.FeatureLevel;
@@ -252,10 +252,7 @@ class ConsoleInBrowserIT {
   private String offered(TestServer guarded, String name, Role... roles) {
     PasswordHash hash =
         PasswordHash.of(Bytes.utf8("secret"), 1_000, Bytes.utf8("saltsaltsaltsalt"));
-    guarded
-        .admin
-        .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash));
+    guarded.admin.meta().propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash));
     browser.open("http://127.0.0.1:" + guarded.port() + "/console");
     browser.await("document.querySelector('input[name=password]')");
     browser.run("document.querySelector('input[name=user]').value = '" + name + "'");

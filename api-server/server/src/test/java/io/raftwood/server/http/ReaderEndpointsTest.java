@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.server.client.access.CredentialCheckTest;
@@ -51,11 +51,11 @@ class ReaderEndpointsTest {
       server
           .admin
           .meta()
-          .propose(new ClusterCommand.PutUser(UserRule.ANY, "root", Set.of(Role.values()), hash));
+          .propose(new UsersCommand.PutUser(UserRule.ANY, "root", Set.of(Role.values()), hash));
       server
           .admin
           .meta()
-          .propose(new ClusterCommand.PutUser(UserRule.ANY, "ann", Set.of(Role.READ), hash));
+          .propose(new UsersCommand.PutUser(UserRule.ANY, "ann", Set.of(Role.READ), hash));
       String ann = "Authorization: " + CredentialCheckTest.basic("ann:secret");
       assertThat(server.ask("GET", "/whoami").status()).isEqualTo(401);
       assertThat(server.ask("GET", "/whoami", ann).text())

@@ -3,7 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.fixtures.Checkout;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -145,7 +145,7 @@ class RecordedExchangesTest {
           server
               .admin
               .meta()
-              .propose(new ClusterCommand.IssueTableId(Long.parseLong(arguments[1])));
+              .propose(new PlacementCommand.IssueTableId(Long.parseLong(arguments[1])));
       case "down" -> {
         server.store.failWith(new GroupUnavailableException("both nodes are down"));
         server.cache.failWith(new GroupUnavailableException("both nodes are down"));

@@ -3,7 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -106,7 +106,7 @@ class SlotTableEndpointsTest {
     server.admin.meta().passTime(10_001);
     assertThat(set(id, SWAPPED)).isEqualTo("400 unknown-id");
     for (int i = 0; i < 128; i++) {
-      server.admin.meta().propose(new ClusterCommand.IssueTableId(i)).join();
+      server.admin.meta().propose(new PlacementCommand.IssueTableId(i)).join();
     }
     RawClient.Response full = server.ask("POST", "/set_table");
     assertThat(full.status()).isEqualTo(404);

@@ -2,8 +2,8 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
@@ -129,15 +129,12 @@ public final class TestServer implements AutoCloseable {
   public void user(String name, String password, Role... roles) {
     PasswordHash hash =
         PasswordHash.of(Bytes.utf8(password), 1_000, Bytes.utf8("saltsaltsaltsalt"));
-    admin
-        .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash))
-        .join();
+    admin.meta().propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash)).join();
   }
 
   /** From now on the user {@code name} has only {@code databases}. */
   public void confine(String name, DatabaseSet databases) {
-    admin.meta().propose(new ClusterCommand.ChangeUser(name, UserChange.of(databases))).join();
+    admin.meta().propose(new UsersCommand.ChangeUser(name, UserChange.of(databases))).join();
   }
 
   /** From now on the user {@code name} has only the channels of {@code patterns}. */
@@ -148,11 +145,11 @@ public final class TestServer implements AutoCloseable {
             Optional.empty(),
             Optional.of(ChannelSet.parse(patterns).orElseThrow()),
             false);
-    admin.meta().propose(new ClusterCommand.ChangeUser(name, change)).join();
+    admin.meta().propose(new UsersCommand.ChangeUser(name, change)).join();
   }
 
   public void remove(String name) {
-    admin.meta().propose(new ClusterCommand.RemoveUser(name)).join();
+    admin.meta().propose(new UsersCommand.RemoveUser(name)).join();
   }
 
   /** From now on the node has the present users only, as after a crash without a majority. */

@@ -7,8 +7,8 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.RecordId;
@@ -374,7 +374,7 @@ class WatchEndpointTest {
     guarded
         .admin
         .meta()
-        .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(role), hash))
+        .propose(new UsersCommand.PutUser(UserRule.ANY, name, Set.of(role), hash))
         .join();
   }
 

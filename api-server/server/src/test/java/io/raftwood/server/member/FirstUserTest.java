@@ -3,8 +3,8 @@ package io.raftwood.server.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FirstUserTest {
   @TempDir private Path directory;
-  private final List<ClusterCommand.PutUser> proposed = new ArrayList<>();
+  private final List<UsersCommand.PutUser> proposed = new ArrayList<>();
   private CompletableFuture<ClusterResult> result = new CompletableFuture<>();
   private Users users = Users.NONE;
 
@@ -62,7 +62,7 @@ class FirstUserTest {
 
     Files.writeString(file(), "\ufeffsecret\r\n");
     first.tick();
-    assertThat(proposed.get(0).rule()).isEqualTo(ClusterCommand.UserRule.FIRST);
+    assertThat(proposed.get(0).rule()).isEqualTo(UsersCommand.UserRule.FIRST);
     assertThat(proposed.get(0).password().matches(Bytes.utf8("secret"))).isTrue();
   }
 
@@ -92,8 +92,8 @@ class FirstUserTest {
     first.tick();
 
     assertThat(first.ready()).isFalse();
-    assertThat(proposed).map(ClusterCommand.PutUser::name).containsExactly("admin", "default");
-    assertThat(proposed.get(1).rule()).isEqualTo(ClusterCommand.UserRule.NEW);
+    assertThat(proposed).map(UsersCommand.PutUser::name).containsExactly("admin", "default");
+    assertThat(proposed.get(1).rule()).isEqualTo(UsersCommand.UserRule.NEW);
     assertThat(proposed.get(1).roles()).containsOnly(Role.READ, Role.WRITE);
     assertThat(proposed.get(1).password().matches(Bytes.utf8("secret"))).isTrue();
     users = named("admin", "default");
@@ -147,7 +147,7 @@ class FirstUserTest {
         ConfigLoader.load(Optional.empty(), Map.of(), flags).config(),
         () -> users,
         (command, deadline) -> {
-          proposed.add((ClusterCommand.PutUser) command);
+          proposed.add((UsersCommand.PutUser) command);
           return result;
         },
         Runnable::run);

@@ -16,27 +16,27 @@ import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.cluster.command.ClusterCommand.AddNode;
-import io.raftwood.cluster.command.ClusterCommand.BeginCacheEpoch;
-import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
-import io.raftwood.cluster.command.ClusterCommand.ChangePlacement;
-import io.raftwood.cluster.command.ClusterCommand.ChangeUser;
-import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
-import io.raftwood.cluster.command.ClusterCommand.FormCluster;
-import io.raftwood.cluster.command.ClusterCommand.IssueTableId;
-import io.raftwood.cluster.command.ClusterCommand.PutUser;
-import io.raftwood.cluster.command.ClusterCommand.RecordCacheVoters;
-import io.raftwood.cluster.command.ClusterCommand.RecordStart;
-import io.raftwood.cluster.command.ClusterCommand.RecoverCluster;
-import io.raftwood.cluster.command.ClusterCommand.RedeemTableId;
-import io.raftwood.cluster.command.ClusterCommand.RegisterCache;
-import io.raftwood.cluster.command.ClusterCommand.RegisterIncarnation;
-import io.raftwood.cluster.command.ClusterCommand.RemoveNode;
-import io.raftwood.cluster.command.ClusterCommand.RemoveUser;
-import io.raftwood.cluster.command.ClusterCommand.RevokeCertificates;
-import io.raftwood.cluster.command.ClusterCommand.RuleChecked;
-import io.raftwood.cluster.command.ClusterCommand.SetRule;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.CacheRosterCommand.BeginCacheEpoch;
+import io.raftwood.cluster.command.CacheRosterCommand.RecordCacheVoters;
+import io.raftwood.cluster.command.CacheRosterCommand.RegisterCache;
+import io.raftwood.cluster.command.MembershipCommand.AddNode;
+import io.raftwood.cluster.command.MembershipCommand.ForgetNode;
+import io.raftwood.cluster.command.MembershipCommand.FormCluster;
+import io.raftwood.cluster.command.MembershipCommand.RecordStart;
+import io.raftwood.cluster.command.MembershipCommand.RecoverCluster;
+import io.raftwood.cluster.command.MembershipCommand.RegisterIncarnation;
+import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
+import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
+import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
+import io.raftwood.cluster.command.PlacementCommand.IssueTableId;
+import io.raftwood.cluster.command.PlacementCommand.RedeemTableId;
+import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
+import io.raftwood.cluster.command.ShardingCommand.RuleChecked;
+import io.raftwood.cluster.command.ShardingCommand.SetRule;
+import io.raftwood.cluster.command.UsersCommand.ChangeUser;
+import io.raftwood.cluster.command.UsersCommand.PutUser;
+import io.raftwood.cluster.command.UsersCommand.RemoveUser;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
@@ -190,10 +190,10 @@ public final class ClusterCommandCodec {
                       f.flag(SetRule::initial)))
           .add(
               SET_PINS,
-              ClusterCommand.SetPins.class,
+              ShardingCommand.SetPins.class,
               f ->
-                  new ClusterCommand.SetPins(
-                      f.field(ClusterCommand.SetPins::pinned, SlotRule.PINS),
+                  new ShardingCommand.SetPins(
+                      f.field(ShardingCommand.SetPins::pinned, SlotRule.PINS),
                       Set.copyOf(
                           f.list(
                               command -> command.unpinned().stream().sorted().toList(),
@@ -204,10 +204,10 @@ public final class ClusterCommandCodec {
               f -> new RuleChecked(f.counter(RuleChecked::version), f.text(RuleChecked::obstacle)))
           .add(
               CHANGE_SPLIT,
-              ClusterCommand.ChangeSplit.class,
+              ShardingCommand.ChangeSplit.class,
               f ->
-                  new ClusterCommand.ChangeSplit(
-                      f.field(ClusterCommand.ChangeSplit::step, SplitStep.LAYOUT)))
+                  new ShardingCommand.ChangeSplit(
+                      f.field(ShardingCommand.ChangeSplit::step, SplitStep.LAYOUT)))
           .add(
               55,
               ChangeGrowth.class,

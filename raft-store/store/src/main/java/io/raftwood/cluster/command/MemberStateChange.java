@@ -8,7 +8,7 @@ import io.raftwood.cluster.MemberState;
  *
  * @param node the node's name
  * @param standing {@code ACTIVE} or {@code DRAINING}; a node leaves only by {@link
- *     ClusterCommand.RemoveNode}
+ *     MembershipCommand.RemoveNode}
  */
 public record MemberStateChange(String node, MemberState standing) {
   public MemberStateChange {

@@ -5,13 +5,14 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.MembershipCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * The cluster map that follows from a formation. Part of the log format: {@link
- * ClusterCommand.FormCluster} is replayed through it, so another placement needs another command
+ * MembershipCommand.FormCluster} is replayed through it, so another placement needs another command
  * tag.
  */
 public final class InitialPlacement {

@@ -8,7 +8,8 @@ import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
+import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.SplitStep;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
             : " (the last change failed: " + change.obstacle() + ")";
     return Optional.of(
         taking(
-            new ClusterCommand.SetPins(plan.changes(), Set.of()),
+            new ShardingCommand.SetPins(plan.changes(), Set.of()),
             String.join("; ", plan.steps()) + again));
   }
 

@@ -6,7 +6,7 @@ import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class CacheDecisions {
     this.map = map;
   }
 
-  ClusterResult register(NodeRecord node, ClusterCommand.RegisterCache command) {
+  ClusterResult register(NodeRecord node, CacheRosterCommand.RegisterCache command) {
     if (!node.incarnation().equals(command.incarnation())) {
       return new ClusterResult.Superseded(node.incarnation());
     }
@@ -43,7 +43,7 @@ final class CacheDecisions {
     return new ClusterResult.Registered(index, changed.epoch());
   }
 
-  ClusterResult begin(ClusterCommand.BeginCacheEpoch command) {
+  ClusterResult begin(CacheRosterCommand.BeginCacheEpoch command) {
     Optional<CacheGroup> group = map.cache().group(command.group());
     Optional<GroupRecord> placement = map.group(command.group());
     if (group.isEmpty() || placement.isEmpty()) {
@@ -67,7 +67,7 @@ final class CacheDecisions {
     return changed(groups, begun);
   }
 
-  ClusterResult seat(ClusterCommand.RecordCacheVoters command) {
+  ClusterResult seat(CacheRosterCommand.RecordCacheVoters command) {
     Optional<CacheGroup> group = map.cache().group(command.group());
     if (group.isEmpty()) {
       return unknown(command.group());

@@ -2,8 +2,13 @@ package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
+import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.raft.machine.ApplyContext;
 import java.util.Optional;
@@ -23,7 +28,7 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
-  public ClusterResult formCluster(ClusterCommand.FormCluster command) {
+  public ClusterResult formCluster(MembershipCommand.FormCluster command) {
     Optional<ClusterMap> existing = state.map();
     if (existing.isPresent()) {
       ClusterMap map = existing.get();
@@ -37,111 +42,111 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
-  public ClusterResult registerIncarnation(ClusterCommand.RegisterIncarnation command) {
+  public ClusterResult registerIncarnation(MembershipCommand.RegisterIncarnation command) {
     return onNode(
         command.name(), (map, node) -> new NodeDecisions(state, map).register(node, command));
   }
 
   @Override
-  public ClusterResult recordStart(ClusterCommand.RecordStart command) {
+  public ClusterResult recordStart(MembershipCommand.RecordStart command) {
     return onNode(
         command.name(), (map, node) -> new NodeDecisions(state, map).start(node, command));
   }
 
   @Override
-  public ClusterResult changePlacement(ClusterCommand.ChangePlacement command) {
+  public ClusterResult changePlacement(PlacementCommand.ChangePlacement command) {
     return onMap(map -> new NodeDecisions(state, map).place(command));
   }
 
   @Override
-  public ClusterResult addNode(ClusterCommand.AddNode command) {
+  public ClusterResult addNode(MembershipCommand.AddNode command) {
     return onMap(map -> new NodeDecisions(state, map).add(command));
   }
 
   @Override
-  public ClusterResult removeNode(ClusterCommand.RemoveNode command) {
+  public ClusterResult removeNode(MembershipCommand.RemoveNode command) {
     return onNode(command.name(), (map, node) -> new NodeDecisions(state, map).remove(node));
   }
 
   @Override
-  public ClusterResult forgetNode(ClusterCommand.ForgetNode command) {
+  public ClusterResult forgetNode(MembershipCommand.ForgetNode command) {
     return onNode(command.name(), (map, node) -> new NodeDecisions(state, map).forget(node));
   }
 
   @Override
-  public ClusterResult revokeCertificates(ClusterCommand.RevokeCertificates command) {
+  public ClusterResult revokeCertificates(MembershipCommand.RevokeCertificates command) {
     return onNode(
         command.name(), (map, node) -> new NodeDecisions(state, map).revoke(node, command));
   }
 
   @Override
-  public ClusterResult recoverCluster(ClusterCommand.RecoverCluster command) {
+  public ClusterResult recoverCluster(MembershipCommand.RecoverCluster command) {
     return onMap(map -> new RecoveryDecision(state, map).recover(command));
   }
 
   @Override
-  public ClusterResult changeUser(ClusterCommand.ChangeUser command) {
+  public ClusterResult changeUser(UsersCommand.ChangeUser command) {
     return users.change(command);
   }
 
   @Override
-  public ClusterResult putUser(ClusterCommand.PutUser command) {
+  public ClusterResult putUser(UsersCommand.PutUser command) {
     return users.put(command);
   }
 
   @Override
-  public ClusterResult removeUser(ClusterCommand.RemoveUser command) {
+  public ClusterResult removeUser(UsersCommand.RemoveUser command) {
     return users.remove(command);
   }
 
   @Override
-  public ClusterResult issueTableId(ClusterCommand.IssueTableId command) {
+  public ClusterResult issueTableId(PlacementCommand.IssueTableId command) {
     return table.issue(command);
   }
 
   @Override
-  public ClusterResult redeemTableId(ClusterCommand.RedeemTableId command) {
+  public ClusterResult redeemTableId(PlacementCommand.RedeemTableId command) {
     return table.redeem(command);
   }
 
   @Override
-  public ClusterResult registerCache(ClusterCommand.RegisterCache command) {
+  public ClusterResult registerCache(CacheRosterCommand.RegisterCache command) {
     return onNode(
         command.name(), (map, node) -> new CacheDecisions(state, map).register(node, command));
   }
 
   @Override
-  public ClusterResult beginCacheEpoch(ClusterCommand.BeginCacheEpoch command) {
+  public ClusterResult beginCacheEpoch(CacheRosterCommand.BeginCacheEpoch command) {
     return onMap(map -> new CacheDecisions(state, map).begin(command));
   }
 
   @Override
-  public ClusterResult seatCacheVoters(ClusterCommand.RecordCacheVoters command) {
+  public ClusterResult seatCacheVoters(CacheRosterCommand.RecordCacheVoters command) {
     return onMap(map -> new CacheDecisions(state, map).seat(command));
   }
 
   @Override
-  public ClusterResult changeGrowth(ClusterCommand.ChangeGrowth command) {
+  public ClusterResult changeGrowth(ShardingCommand.ChangeGrowth command) {
     return onMap(map -> new GrowthDecision(state, map).take(command));
   }
 
   @Override
-  public ClusterResult setRule(ClusterCommand.SetRule command) {
+  public ClusterResult setRule(ShardingCommand.SetRule command) {
     return onMap(map -> new RuleDecisions(state, map).set(command));
   }
 
   @Override
-  public ClusterResult setPins(ClusterCommand.SetPins command) {
+  public ClusterResult setPins(ShardingCommand.SetPins command) {
     return onMap(map -> new RuleDecisions(state, map).pin(command));
   }
 
   @Override
-  public ClusterResult ruleChecked(ClusterCommand.RuleChecked command) {
+  public ClusterResult ruleChecked(ShardingCommand.RuleChecked command) {
     return onMap(map -> new RuleDecisions(state, map).checked(command));
   }
 
   @Override
-  public ClusterResult changeSplit(ClusterCommand.ChangeSplit command) {
+  public ClusterResult changeSplit(ShardingCommand.ChangeSplit command) {
     return onMap(map -> new SplitDecisions(state, map).take(command.step()));
   }
 

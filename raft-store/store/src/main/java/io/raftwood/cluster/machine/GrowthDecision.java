@@ -1,14 +1,14 @@
 package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.placement.PlacementRules;
 import java.util.Optional;
 
-/** Applies {@link ClusterCommand.ChangeGrowth} to the map. Apply thread only; deterministic. */
+/** Applies {@link ShardingCommand.ChangeGrowth} to the map. Apply thread only; deterministic. */
 record GrowthDecision(ClusterState state, ClusterMap map) {
-  ClusterResult take(ClusterCommand.ChangeGrowth command) {
+  ClusterResult take(ShardingCommand.ChangeGrowth command) {
     if (command.expectedEpoch() != map.epoch()) {
       return new ClusterResult.EpochMismatch(map.epoch());
     }

@@ -4,9 +4,10 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.cluster.formation.MetaVoters;
 import io.raftwood.cluster.placement.PlacementRules;
@@ -24,7 +25,7 @@ final class NodeDecisions {
     this.map = map;
   }
 
-  ClusterResult add(ClusterCommand.AddNode command) {
+  ClusterResult add(MembershipCommand.AddNode command) {
     Optional<NodeRecord> present = map.node(command.name());
     if (present.isPresent()) {
       return again(present.get(), command);
@@ -49,7 +50,7 @@ final class NodeDecisions {
     return changed(nodes, map.groups());
   }
 
-  private ClusterResult again(NodeRecord node, ClusterCommand.AddNode command) {
+  private ClusterResult again(NodeRecord node, MembershipCommand.AddNode command) {
     if (node.standing() == MemberState.LEAVING) {
       return refused("node " + node.name() + " is being removed: wait until it is gone");
     }
@@ -65,7 +66,7 @@ final class NodeDecisions {
   }
 
   /** A new disk: the first one of a node that was added, or a replacement. */
-  ClusterResult register(NodeRecord node, ClusterCommand.RegisterIncarnation command) {
+  ClusterResult register(NodeRecord node, MembershipCommand.RegisterIncarnation command) {
     if (node.incarnation().equals(command.incarnation())) {
       return new ClusterResult.Registered(node.index(), map.epoch());
     }
@@ -83,7 +84,7 @@ final class NodeDecisions {
     return new ClusterResult.Registered(index, changed.epoch());
   }
 
-  ClusterResult start(NodeRecord node, ClusterCommand.RecordStart command) {
+  ClusterResult start(NodeRecord node, MembershipCommand.RecordStart command) {
     if (!node.incarnation().equals(command.incarnation())) {
       return new ClusterResult.Superseded(node.incarnation());
     }
@@ -92,7 +93,7 @@ final class NodeDecisions {
         : stored(node.withLife(node.incarnation(), node.index(), command.starts()));
   }
 
-  ClusterResult revoke(NodeRecord node, ClusterCommand.RevokeCertificates command) {
+  ClusterResult revoke(NodeRecord node, MembershipCommand.RevokeCertificates command) {
     return node.certificatesFrom() == command.from()
         ? new ClusterResult.Accepted(map.epoch(), false)
         : stored(node.withCertificatesFrom(command.from()));
@@ -144,7 +145,7 @@ final class NodeDecisions {
     return new ClusterResult.Accepted(changed.epoch(), true);
   }
 
-  ClusterResult place(ClusterCommand.ChangePlacement command) {
+  ClusterResult place(PlacementCommand.ChangePlacement command) {
     if (command.expectedEpoch() != 0 && command.expectedEpoch() != map.epoch()) {
       return new ClusterResult.EpochMismatch(map.epoch());
     }

@@ -6,8 +6,8 @@ import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.formation.MetaVoters;
@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Applies {@link ClusterCommand.RecoverCluster} to the map. Apply thread only; deterministic. */
+/**
+ * Applies {@link MembershipCommand.RecoverCluster} to the map. Apply thread only; deterministic.
+ */
 final class RecoveryDecision {
   private final ClusterState state;
   private final ClusterMap map;
@@ -27,7 +29,7 @@ final class RecoveryDecision {
     this.map = map;
   }
 
-  ClusterResult recover(ClusterCommand.RecoverCluster command) {
+  ClusterResult recover(MembershipCommand.RecoverCluster command) {
     Formation formation = command.formation();
     ClusterMap divided = command.sharding().map(map::caughtUpWith).orElse(map);
     if (map.clusterId().equals(formation.clusterId())

@@ -4,14 +4,14 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.RuleChange.Stage;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.raft.SlotRule;
 import java.util.function.UnaryOperator;
 
 /** Applies the steps of a slot rule change to the map. Apply thread only; deterministic. */
 record RuleDecisions(ClusterState state, ClusterMap map) {
-  ClusterResult set(ClusterCommand.SetRule command) {
+  ClusterResult set(ShardingCommand.SetRule command) {
     Sharding now = map.sharding();
     boolean chosen = now.ruleChange().version() > 0;
     if (chosen && command.initial()) {
@@ -22,7 +22,7 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
         : begin(rule -> rule.withHashTags(command.rule().hashTags()));
   }
 
-  ClusterResult pin(ClusterCommand.SetPins command) {
+  ClusterResult pin(ShardingCommand.SetPins command) {
     return begin(command::appliedTo);
   }
 
@@ -44,7 +44,7 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
     return store(map.dataGroups().size() == 1 ? now.withRule(wanted) : now.changingTo(wanted));
   }
 
-  ClusterResult checked(ClusterCommand.RuleChecked command) {
+  ClusterResult checked(ShardingCommand.RuleChecked command) {
     SlotRule rule = map.sharding().rule();
     RuleChange change = map.sharding().ruleChange();
     if (!change.isInProgress() || change.version() != command.version()) {

@@ -3,9 +3,9 @@ package io.raftwood.cluster.machine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.TableIdRefusal;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.placement.PlacementRules;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class TableDecisions {
     this.clockMillis = clockMillis;
   }
 
-  ClusterResult issue(ClusterCommand.IssueTableId command) {
+  ClusterResult issue(PlacementCommand.IssueTableId command) {
     Optional<ClusterMap> map = state.map();
     if (map.isEmpty()) {
       return new ClusterResult.NotFormed();
@@ -36,7 +36,7 @@ final class TableDecisions {
     return new ClusterResult.Accepted(map.get().epoch(), false);
   }
 
-  ClusterResult redeem(ClusterCommand.RedeemTableId command) {
+  ClusterResult redeem(PlacementCommand.RedeemTableId command) {
     Optional<ClusterMap> existing = state.map();
     if (existing.isEmpty()) {
       return new ClusterResult.NotFormed();

@@ -1,10 +1,10 @@
 package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.UserRefusal;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
@@ -29,7 +29,7 @@ final class UserDecisions {
     this.level = level;
   }
 
-  ClusterResult put(ClusterCommand.PutUser command) {
+  ClusterResult put(UsersCommand.PutUser command) {
     Users users = state.users();
     Optional<UserRecord> present = users.find(command.name());
     Optional<UserRefusal> objection = objection(users, present, command);
@@ -55,8 +55,7 @@ final class UserDecisions {
   }
 
   /** Only a rotation leaves two passwords, and repeating it changes nothing. */
-  private static Optional<PasswordHash> oldPassword(
-      UserRecord user, ClusterCommand.PutUser command) {
+  private static Optional<PasswordHash> oldPassword(UserRecord user, UsersCommand.PutUser command) {
     if (command.rule() != UserRule.ROTATE) {
       return Optional.empty();
     }
@@ -78,7 +77,7 @@ final class UserDecisions {
   }
 
   private static Optional<UserRefusal> objection(
-      Users users, Optional<UserRecord> present, ClusterCommand.PutUser command) {
+      Users users, Optional<UserRecord> present, UsersCommand.PutUser command) {
     Optional<UserRefusal> unmet = unmetRule(users, present, command);
     if (unmet.isPresent()) {
       return unmet;
@@ -91,7 +90,7 @@ final class UserDecisions {
   }
 
   private static Optional<UserRefusal> unmetRule(
-      Users users, Optional<UserRecord> present, ClusterCommand.PutUser command) {
+      Users users, Optional<UserRecord> present, UsersCommand.PutUser command) {
     return switch (command.rule()) {
       case FIRST -> users.list().stream().findFirst().map(user -> UserRefusal.NOT_FIRST);
       case NEW -> present.map(user -> UserRefusal.EXISTS);
@@ -107,7 +106,7 @@ final class UserDecisions {
     };
   }
 
-  ClusterResult change(ClusterCommand.ChangeUser command) {
+  ClusterResult change(UsersCommand.ChangeUser command) {
     return state
         .users()
         .find(command.name())
@@ -115,7 +114,7 @@ final class UserDecisions {
         .orElse(new ClusterResult.UserRefused(UserRefusal.ABSENT));
   }
 
-  ClusterResult remove(ClusterCommand.RemoveUser command) {
+  ClusterResult remove(UsersCommand.RemoveUser command) {
     Users users = state.users();
     if (users.find(command.name()).isEmpty()) {
       return new ClusterResult.UserRefused(UserRefusal.ABSENT);

@@ -1,8 +1,8 @@
 package io.raftwood.cluster.placement;
 
 import io.raftwood.cluster.GroupPreference;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.PlacementCommand;
 import java.util.List;
 
 /**
@@ -18,7 +18,7 @@ public record PlacementPlan(List<MemberStateChange> marks, List<GroupPreference>
   }
 
   /** The command that requests this change on a map with {@code epoch}. */
-  public ClusterCommand.ChangePlacement command(long epoch) {
-    return new ClusterCommand.ChangePlacement(marks, groups, epoch);
+  public PlacementCommand.ChangePlacement command(long epoch) {
+    return new PlacementCommand.ChangePlacement(marks, groups, epoch);
   }
 }

@@ -5,6 +5,7 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
@@ -83,14 +84,14 @@ public final class CacheEpochs {
 
   private void proposeAfter(ClusterMap map, ClusterCommand command, long since) {
     long now = nanoClock.getAsLong();
-    if (now - since >= delay(map, (ClusterCommand.BeginCacheEpoch) command).toNanos()) {
+    if (now - since >= delay(map, (CacheRosterCommand.BeginCacheEpoch) command).toNanos()) {
       LOG.info("cache: {}", command);
       propose.accept(command);
       dueSince.put(command, now + PROPOSE_AGAIN.toNanos());
     }
   }
 
-  private Duration delay(ClusterMap map, ClusterCommand.BeginCacheEpoch command) {
+  private Duration delay(ClusterMap map, CacheRosterCommand.BeginCacheEpoch command) {
     CacheGroup group = map.cache().group(command.group()).orElseThrow();
     boolean allThere =
         group.epoch() == 0
@@ -109,10 +110,10 @@ public final class CacheEpochs {
       return Optional.empty();
     }
     if (roster.lost(group)) {
-      return Optional.of(new ClusterCommand.BeginCacheEpoch(group.name(), false));
+      return Optional.of(new CacheRosterCommand.BeginCacheEpoch(group.name(), false));
     }
     return roster.doubtful(group) && leaderless(roster, group)
-        ? Optional.of(new ClusterCommand.BeginCacheEpoch(group.name(), true))
+        ? Optional.of(new CacheRosterCommand.BeginCacheEpoch(group.name(), true))
         : Optional.empty();
   }
 

@@ -2,7 +2,7 @@ package io.raftwood.membership.cache;
 
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterCommandReply;
@@ -66,7 +66,8 @@ public final class CacheRegistrar {
           Optional.of(
               commands.attempt(
                   self.clusterId().orElseThrow(),
-                  new ClusterCommand.RegisterCache(self.name(), self.incarnation(), memory.get()),
+                  new CacheRosterCommand.RegisterCache(
+                      self.name(), self.incarnation(), memory.get()),
                   Optional.empty()));
     }
   }

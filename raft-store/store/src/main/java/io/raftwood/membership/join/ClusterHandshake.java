@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.meta.ClusterCommandReply;
@@ -230,7 +230,7 @@ public final class ClusterHandshake {
                 commands.attempt(
                     step.formation().clusterId(),
                     // This start is counted by RecordStart, as every other.
-                    new ClusterCommand.RegisterIncarnation(
+                    new MembershipCommand.RegisterIncarnation(
                         self.name(), self.incarnation(), self.starts() - 1),
                     Optional.empty()));
       } else if (registration.get().isDone()) {

@@ -2,8 +2,8 @@ package io.raftwood.membership.join;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.MemberState;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.membership.meta.ClusterCommandReply;
 import io.raftwood.membership.meta.ClusterCommands;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -68,7 +68,7 @@ public final class RemovalWatch {
           Optional.of(
               commands.attempt(
                   self.clusterId().orElseThrow(),
-                  new ClusterCommand.RecordStart(self.name(), self.incarnation(), NO_START),
+                  new MembershipCommand.RecordStart(self.name(), self.incarnation(), NO_START),
                   Optional.empty()));
     }
   }

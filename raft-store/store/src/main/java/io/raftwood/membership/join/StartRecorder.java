@@ -3,8 +3,8 @@ package io.raftwood.membership.join;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterFields;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.membership.meta.ClusterCommandReply;
 import io.raftwood.membership.meta.ClusterCommands;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class StartRecorder {
           Optional.of(
               commands.attempt(
                   identity.clusterId().orElseThrow(),
-                  new ClusterCommand.RecordStart(
+                  new MembershipCommand.RecordStart(
                       identity.name(), identity.incarnation(), identity.starts()),
                   Optional.of(keyPrefix.concat(new ByteWriter(4).u32(round).toBytes()))));
     } else if (attempt.get().isDone()) {

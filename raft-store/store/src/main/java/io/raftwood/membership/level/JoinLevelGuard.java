@@ -3,6 +3,7 @@ package io.raftwood.membership.level;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public final class JoinLevelGuard {
    */
   public <T> CompletableFuture<T> admit(
       ClusterCommand command, Supplier<CompletableFuture<T>> proposal) {
-    if (command instanceof ClusterCommand.RegisterIncarnation newcomer) {
+    if (command instanceof MembershipCommand.RegisterIncarnation newcomer) {
       return admit(newcomer, FeatureLevel.FIRST, proposal);
     }
     return proposal.get();
@@ -75,7 +76,7 @@ public final class JoinLevelGuard {
   }
 
   private <T> CompletableFuture<T> admit(
-      ClusterCommand.RegisterIncarnation newcomer,
+      MembershipCommand.RegisterIncarnation newcomer,
       int noted,
       Supplier<CompletableFuture<T>> proposal) {
     synchronized (this) {
@@ -101,7 +102,7 @@ public final class JoinLevelGuard {
   }
 
   private static <T> CompletableFuture<T> refuse(
-      ClusterCommand.RegisterIncarnation newcomer, int level) {
+      MembershipCommand.RegisterIncarnation newcomer, int level) {
     return CompletableFuture.failedFuture(
         new GroupUnavailableException(
             "node '%s' does not read feature level %d: install a newer build there"

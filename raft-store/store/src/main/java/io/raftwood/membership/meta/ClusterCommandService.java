@@ -5,6 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.membership.level.JoinLevelGuard;
@@ -64,10 +65,10 @@ public final class ClusterCommandService implements PeerService {
 
   /** The node that a command is about, if only that node may send the command. */
   private static Optional<String> subject(ClusterCommand command) {
-    if (command instanceof ClusterCommand.RecordStart start) {
+    if (command instanceof MembershipCommand.RecordStart start) {
       return Optional.of(start.name());
     }
-    if (command instanceof ClusterCommand.RegisterIncarnation registered) {
+    if (command instanceof MembershipCommand.RegisterIncarnation registered) {
       return Optional.of(registered.name());
     }
     return Optional.empty();

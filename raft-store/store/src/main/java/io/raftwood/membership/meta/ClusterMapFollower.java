@@ -1,7 +1,7 @@
 package io.raftwood.membership.meta;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.raft.Deadline;
@@ -61,7 +61,8 @@ public final class ClusterMapFollower {
     if (leads && founding.compareAndSet(false, true)) {
       // A repetition, or a log not yet applied to its end, does no harm: founding is idempotent.
       meta.propose(
-              ClusterMachine.command(new ClusterCommand.FormCluster(formation), Optional.empty()),
+              ClusterMachine.command(
+                  new MembershipCommand.FormCluster(formation), Optional.empty()),
               Deadline.after(TIMEOUT))
           .whenComplete((done, failure) -> founding.set(false));
     }

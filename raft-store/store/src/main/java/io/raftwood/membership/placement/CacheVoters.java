@@ -4,6 +4,7 @@ import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.raft.PeerId;
 import java.util.HashSet;
@@ -38,13 +39,13 @@ public final class CacheVoters {
       return Optional.of(new MembershipStep.ChangeVoters(actual.voters()));
     }
     if (!same(voting, group.seated())) {
-      propose.accept(new ClusterCommand.RecordCacheVoters(group.name(), voting, false));
+      propose.accept(new CacheRosterCommand.RecordCacheVoters(group.name(), voting, false));
       return Optional.empty();
     }
     if (wanted.isPresent() && wanted.get() instanceof MembershipStep.ChangeVoters change) {
       List<CacheVoter> next = seats(map, change.voters());
       if (!same(next, group.next())) {
-        propose.accept(new ClusterCommand.RecordCacheVoters(group.name(), next, false));
+        propose.accept(new CacheRosterCommand.RecordCacheVoters(group.name(), next, false));
         return Optional.empty();
       }
     }
@@ -55,7 +56,7 @@ public final class CacheVoters {
   public void done(ClusterMap map, String group, MembershipStep step) {
     if (step instanceof MembershipStep.ChangeVoters change) {
       propose.accept(
-          new ClusterCommand.RecordCacheVoters(group, seats(map, change.voters()), true));
+          new CacheRosterCommand.RecordCacheVoters(group, seats(map, change.voters()), true));
     }
   }
 

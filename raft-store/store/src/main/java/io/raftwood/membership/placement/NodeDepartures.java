@@ -5,6 +5,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.membership.meta.ClusterDirectory;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -49,7 +50,7 @@ public final class NodeDepartures {
     for (NodeRecord node : map.get().nodes()) {
       if (node.standing() == MemberState.LEAVING && gone(map.get(), node)) {
         LOG.info("node '{}' has left every group: removing it from the cluster map", node.name());
-        propose.accept(new ClusterCommand.ForgetNode(node.name()));
+        propose.accept(new MembershipCommand.ForgetNode(node.name()));
       }
     }
   }

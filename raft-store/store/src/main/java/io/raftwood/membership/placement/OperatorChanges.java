@@ -10,6 +10,7 @@ import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.PlanRefusedException;
@@ -198,7 +199,7 @@ public final class OperatorChanges {
     @Override
     public Wish add(NodeChange.Add change) {
       return new Wish(
-          new ClusterCommand.AddNode(change.node(), change.http(), change.raft()),
+          new MembershipCommand.AddNode(change.node(), change.http(), change.raft()),
           List.of(),
           false);
     }
@@ -207,7 +208,7 @@ public final class OperatorChanges {
     public Wish remove(NodeChange.Remove change) {
       Optional<NodeRecord> node = map.node(change.node());
       node.filter(found -> found.standing() != MemberState.LEAVING).ifPresent(this::removable);
-      return new Wish(new ClusterCommand.RemoveNode(change.node()), List.of(), false);
+      return new Wish(new MembershipCommand.RemoveNode(change.node()), List.of(), false);
     }
 
     private void removable(NodeRecord node) {

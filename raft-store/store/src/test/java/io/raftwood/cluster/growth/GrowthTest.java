@@ -11,10 +11,13 @@ import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
+import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.placement.PlacementRules;
@@ -199,9 +202,10 @@ class GrowthTest {
   @Test
   void aGroupKeepsItsVotersWhileItIsCloned() {
     form(4);
-    apply(new ClusterCommand.ChangeSplit(new SplitStep.Begin("data-0", 9)));
+    apply(new ShardingCommand.ChangeSplit(new SplitStep.Begin("data-0", 9)));
     apply(
-        new ClusterCommand.ChangeSplit(new SplitStep.Clone("data-0", 9, map().votersOf("data-0"))));
+        new ShardingCommand.ChangeSplit(
+            new SplitStep.Clone("data-0", 9, map().votersOf("data-0"))));
 
     assertThat(place("n1", "n2", "n4").toString()).contains("data-0 is being split");
   }
@@ -261,7 +265,7 @@ class GrowthTest {
     GrowthGoal goal = aimAt(2, false);
     assertBlocked("Stop using databases 1, 2 in one request");
 
-    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 9), Set.of()));
+    apply(new ShardingCommand.SetPins(Map.of(1, 9, 2, 9), Set.of()));
     run(goal);
     assertThat(pinsByGroup()).hasToString("[[1, 2], []]");
   }
@@ -269,7 +273,7 @@ class GrowthTest {
   @Test
   void databasesThatShareASlotStayTogetherWithoutASeenRequest() {
     form(4);
-    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 9, 3, 10), Set.of()));
+    apply(new ShardingCommand.SetPins(Map.of(1, 9, 2, 9, 3, 10), Set.of()));
     run(aimAt(4, false));
     assertThat(pinsByGroup()).hasToString("[[1, 2], [3], [], []]");
   }
@@ -277,7 +281,7 @@ class GrowthTest {
   @Test
   void requestsWhoseDatabasesAreNotToldApartCountInEveryGroup() {
     form(4);
-    apply(new ClusterCommand.SetPins(Map.of(1, 9, 2, 600), Set.of()));
+    apply(new ShardingCommand.SetPins(Map.of(1, 9, 2, 600), Set.of()));
     run(aimAt(2, false));
     see("other", 1, 1024, IntStream.range(0, 16).toArray());
     assertThat(survey().brokenAt(256)).hasSize(1);
@@ -327,7 +331,7 @@ class GrowthTest {
 
   private ClusterResult place(String... voters) {
     return apply(
-        new ClusterCommand.ChangePlacement(
+        new PlacementCommand.ChangePlacement(
             List.of(), List.of(new GroupPreference("data-0", List.of(voters))), 0));
   }
 
@@ -341,7 +345,7 @@ class GrowthTest {
     store.rows().clear();
     free.clear();
     Arrays.fill(slotBytes, MIB);
-    apply(new ClusterCommand.FormCluster(Formations.of(nodes, 1)));
+    apply(new MembershipCommand.FormCluster(Formations.of(nodes, 1)));
     map().nodes().forEach(node -> free.put(node.name(), MIB * MIB));
   }
 
@@ -355,7 +359,7 @@ class GrowthTest {
     for (int tick = 0; map().sharding().isGrowing(); tick++) {
       assertThat(tick).isLessThan(2_000);
       GrowthStep.next(survey()).flatMap(GrowthStep::command).ifPresent(this::take);
-      apply(new ClusterCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
+      apply(new ShardingCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
       states.keySet().removeIf(group -> random.nextInt(3) == 0);
       moving.removeIf(group -> random.nextInt(3) == 0);
     }
@@ -385,9 +389,9 @@ class GrowthTest {
 
   private void split(GroupSplit split) {
     apply(
-        new ClusterCommand.ChangeSplit(
+        new ShardingCommand.ChangeSplit(
             new SplitStep.Clone(split.parent(), split.cut(), map().votersOf(split.parent()))));
-    apply(new ClusterCommand.ChangeSplit(new SplitStep.Finish(split.parent(), split.cut(), 1)));
+    apply(new ShardingCommand.ChangeSplit(new SplitStep.Finish(split.parent(), split.cut(), 1)));
     assertThat(states.put(split.parent(), NodeUsage.State.TRIMMING)).isNull();
     states.put(split.child(), NodeUsage.State.TRIMMING);
   }

@@ -6,10 +6,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.raft.machine.ApplyContext;
@@ -25,7 +27,7 @@ class CacheEpochTest {
   private long revision;
 
   CacheEpochTest() {
-    apply(new ClusterCommand.FormCluster(Formations.of(3, 1)));
+    apply(new MembershipCommand.FormCluster(Formations.of(3, 1)));
   }
 
   @Test
@@ -44,7 +46,7 @@ class CacheEpochTest {
         .isEqualTo(new ClusterResult.Superseded(Formations.incarnation(102)));
     assertThat(
             apply(
-                new ClusterCommand.RegisterCache(
+                new CacheRosterCommand.RegisterCache(
                     "n1", Formations.incarnation(55), Formations.incarnation(103))))
         .isEqualTo(new ClusterResult.Superseded(Formations.incarnation(1)));
   }
@@ -132,7 +134,8 @@ class CacheEpochTest {
   @Test
   void anotherEpochsVotersAreNotTakenDown() {
     beginFirst();
-    assertThat(apply(new ClusterCommand.RecordCacheVoters("cache-0", List.of(seat(1, 0)), true)))
+    assertThat(
+            apply(new CacheRosterCommand.RecordCacheVoters("cache-0", List.of(seat(1, 0)), true)))
         .isInstanceOf(ClusterResult.InvalidPlacement.class);
   }
 
@@ -145,16 +148,18 @@ class CacheEpochTest {
 
   private ClusterResult register(int node, int memory) {
     return apply(
-        new ClusterCommand.RegisterCache(
+        new CacheRosterCommand.RegisterCache(
             "n" + node, Formations.incarnation(node), Formations.incarnation(memory)));
   }
 
   private ClusterResult begin(String group, boolean stuck) {
-    return apply(new ClusterCommand.BeginCacheEpoch(group, stuck));
+    return apply(new CacheRosterCommand.BeginCacheEpoch(group, stuck));
   }
 
   private void seat(boolean settled, CacheVoter... seats) {
-    assertThat(apply(new ClusterCommand.RecordCacheVoters(group().name(), List.of(seats), settled)))
+    assertThat(
+            apply(
+                new CacheRosterCommand.RecordCacheVoters(group().name(), List.of(seats), settled)))
         .isInstanceOf(ClusterResult.Accepted.class);
   }
 

@@ -14,11 +14,15 @@ import io.raftwood.cluster.ClusterMapCodec;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
+import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
@@ -44,32 +48,32 @@ class ClusterCodecTest {
 
   private static final List<ClusterCommand> COMMANDS =
       List.of(
-          new ClusterCommand.FormCluster(Formations.of(3, 8)),
-          new ClusterCommand.RegisterIncarnation("n1", Formations.incarnation(7), 300),
-          new ClusterCommand.RecordStart("n1", Formations.incarnation(7), Long.MAX_VALUE),
-          new ClusterCommand.ChangePlacement(
+          new MembershipCommand.FormCluster(Formations.of(3, 8)),
+          new MembershipCommand.RegisterIncarnation("n1", Formations.incarnation(7), 300),
+          new MembershipCommand.RecordStart("n1", Formations.incarnation(7), Long.MAX_VALUE),
+          new PlacementCommand.ChangePlacement(
               List.of(
                   new MemberStateChange("n3", MemberState.DRAINING),
                   new MemberStateChange("n4", MemberState.ACTIVE)),
               List.of(new GroupPreference("data-0", List.of("n1", "n2"))),
               12),
-          new ClusterCommand.PutUser(
-              ClusterCommand.UserRule.FIRST, "al", Set.of(Role.READ, Role.ADMIN), PASSWORD),
-          new ClusterCommand.RemoveUser("al"),
-          new ClusterCommand.IssueTableId(9_999_999_999_999_999L),
-          new ClusterCommand.RedeemTableId(
+          new UsersCommand.PutUser(
+              UsersCommand.UserRule.FIRST, "al", Set.of(Role.READ, Role.ADMIN), PASSWORD),
+          new UsersCommand.RemoveUser("al"),
+          new PlacementCommand.IssueTableId(9_999_999_999_999_999L),
+          new PlacementCommand.RedeemTableId(
               7, List.of(new GroupPreference("data-0", List.of("n2", "n1"))), 12),
-          new ClusterCommand.AddNode(
+          new MembershipCommand.AddNode(
               "n4", new NodeAddress("10.0.0.4", 8082), new NodeAddress("10.0.0.4", 8182)),
-          new ClusterCommand.RemoveNode("n4"),
-          new ClusterCommand.ForgetNode("n4"),
-          new ClusterCommand.RevokeCertificates("n4", 300),
-          new ClusterCommand.RecoverCluster(
+          new MembershipCommand.RemoveNode("n4"),
+          new MembershipCommand.ForgetNode("n4"),
+          new MembershipCommand.RevokeCertificates("n4", 300),
+          new MembershipCommand.RecoverCluster(
               Formations.of(2, 3), List.of(new GroupPreference("data-0", List.of("n2")))),
-          new ClusterCommand.RegisterCache(
+          new CacheRosterCommand.RegisterCache(
               "n1", Formations.incarnation(7), Formations.incarnation(8)),
-          new ClusterCommand.BeginCacheEpoch("cache-0-e1", true),
-          new ClusterCommand.RecordCacheVoters(
+          new CacheRosterCommand.BeginCacheEpoch("cache-0-e1", true),
+          new CacheRosterCommand.RecordCacheVoters(
               "cache-0", List.of(new CacheVoter("n1", 0), new CacheVoter("n2", 300)), true));
 
   private static final List<ClusterResult> RESULTS =
@@ -178,15 +182,15 @@ class ClusterCodecTest {
     assertThat(users.encode().toHex()).isEqualTo("01050102616c" + "828002" + password + "05");
     Map.of(
             "011d0002616c02" + password + "8002",
-            new ClusterCommand.PutUser(
-                ClusterCommand.UserRule.NEW,
+            new UsersCommand.PutUser(
+                UsersCommand.UserRule.NEW,
                 "al",
                 Set.of(Role.WRITE),
                 PASSWORD,
                 Optional.of(databases),
                 Optional.empty()),
             "011e02616c8002",
-            new ClusterCommand.ChangeUser("al", UserChange.of(databases)))
+            new UsersCommand.ChangeUser("al", UserChange.of(databases)))
         .forEach(
             (hex, command) -> {
               check(
@@ -222,13 +226,13 @@ class ClusterCodecTest {
         .isEqualTo("01050102616c" + "420102612a" + password + "01" + password + "0305");
     Map.of(
             "01770402616c02" + password + "0000",
-            new ClusterCommand.PutUser(ClusterCommand.UserRule.ROTATE, "al", roles, PASSWORD),
+            new UsersCommand.PutUser(UsersCommand.UserRule.ROTATE, "al", roles, PASSWORD),
             "017802616c" + "010200010102612a00",
-            new ClusterCommand.ChangeUser(
+            new UsersCommand.ChangeUser(
                 "al",
                 new UserChange(Optional.of(roles), Optional.empty(), Optional.of(channels), false)),
             "017802616c" + "00000001",
-            new ClusterCommand.ChangeUser("al", UserChange.DROP_OLD_PASSWORD))
+            new UsersCommand.ChangeUser("al", UserChange.DROP_OLD_PASSWORD))
         .forEach(
             (hex, command) -> {
               assertThat(ClusterCommandCodec.decode(Bytes.fromHex(hex))).isEqualTo(command);
@@ -271,7 +275,8 @@ class ClusterCodecTest {
             "01290a63616368652d302d653101",
             "012a0763616368652d3002026e3100026e32ac0201");
     assertThat(
-            ClusterCommandCodec.encode(new ClusterCommand.FormCluster(Formations.of(1, 2))).toHex())
+            ClusterCommandCodec.encode(new MembershipCommand.FormCluster(Formations.of(1, 2)))
+                .toHex())
         .isEqualTo(
             "0101"
                 + "02"

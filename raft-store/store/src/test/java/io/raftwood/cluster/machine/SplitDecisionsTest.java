@@ -10,6 +10,8 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.fixtures.Formations;
@@ -37,7 +39,7 @@ class SplitDecisionsTest {
 
   @BeforeEach
   void form() {
-    apply(new ClusterCommand.FormCluster(Formations.of(3, 2)));
+    apply(new MembershipCommand.FormCluster(Formations.of(3, 2)));
   }
 
   @Test
@@ -104,7 +106,7 @@ class SplitDecisionsTest {
     assertThat(directory.groupOfSlot(100).map(GroupRecord::name)).contains(PARENT);
 
     directory.moved(PARENT, 0);
-    apply(new ClusterCommand.RevokeCertificates("n1", 5));
+    apply(new MembershipCommand.RevokeCertificates("n1", 5));
     assertThat(directory.offer(map())).isTrue();
 
     assertThat(directory.groupOfSlot(100).map(GroupRecord::name)).contains("data-2");
@@ -114,16 +116,16 @@ class SplitDecisionsTest {
 
   @Test
   void aSplitAndAChangeOfTheRuleExcludeEachOther() {
-    ClusterCommand on = new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false);
+    ClusterCommand on = new ShardingCommand.SetRule(SlotRule.HASH_TAGS, false);
     take(new SplitStep.Begin(PARENT, 100));
     assertThat(apply(on)).isInstanceOf(ClusterResult.InvalidPlacement.class);
     steps(100).forEach(this::take);
     apply(on);
     assertRefused(new SplitStep.Begin(PARENT, 50));
-    apply(new ClusterCommand.RuleChecked(1, ""));
-    apply(new ClusterCommand.RuleChecked(1, ""));
+    apply(new ShardingCommand.RuleChecked(1, ""));
+    apply(new ShardingCommand.RuleChecked(1, ""));
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
-    apply(new ClusterCommand.RuleChecked(2, ""));
+    apply(new ShardingCommand.RuleChecked(2, ""));
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.HASH_TAGS);
     steps(50).forEach(this::take);
     assertThat(Stream.of(PARENT, "data-1", "data-2").map(map().sharding()::slotEpochOf))
@@ -132,11 +134,11 @@ class SplitDecisionsTest {
 
   @Test
   void aCancelledChangeLiftsItsFenceAndOverridesTheDefault() {
-    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true));
-    apply(new ClusterCommand.RuleChecked(1, ""));
-    apply(new ClusterCommand.SetRule(SlotRule.WHOLE_NAME, false));
-    apply(new ClusterCommand.RuleChecked(2, ""));
-    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true));
+    apply(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, true));
+    apply(new ShardingCommand.RuleChecked(1, ""));
+    apply(new ShardingCommand.SetRule(SlotRule.WHOLE_NAME, false));
+    apply(new ShardingCommand.RuleChecked(2, ""));
+    apply(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, true));
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
     assertThat(map().sharding().ruleChange().isInProgress()).isFalse();
     assertThat(map().sharding().slotEpoch()).isEqualTo(2);
@@ -144,30 +146,30 @@ class SplitDecisionsTest {
 
   @Test
   void aPinHoldsBackOnlyTheKeysThatChangeTheirGroup() {
-    ClusterCommand pin = new ClusterCommand.SetPins(Map.of(3, 700), Set.of());
+    ClusterCommand pin = new ShardingCommand.SetPins(Map.of(3, 700), Set.of());
     assertThat(ClusterCommandCodec.level(ClusterCommandCodec.encode(pin)))
         .isEqualTo(Feature.PINS.level());
     apply(pin);
-    apply(new ClusterCommand.RuleChecked(1, ""));
+    apply(new ShardingCommand.RuleChecked(1, ""));
     assertThat(apply(pin)).isEqualTo(new ClusterResult.Accepted(map().epoch(), false));
     assertRefused(new SplitStep.Begin(PARENT, 50));
-    assertThat(apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false)))
+    assertThat(apply(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, false)))
         .isInstanceOf(ClusterResult.InvalidPlacement.class);
     assertThat(List.of(groupOf(3, "a"), groupOf(3, "zz"), groupOf(4, "a")))
         .containsExactly("none", "data-1", PARENT);
-    apply(new ClusterCommand.RuleChecked(2, ""));
+    apply(new ShardingCommand.RuleChecked(2, ""));
     assertThat(groupOf(3, "a")).isEqualTo("data-1");
   }
 
   @Test
   void aPinOutlivesACancelledUnpinAndAChangeOfHashTags() {
-    ClusterCommand pin = new ClusterCommand.SetPins(Map.of(3, 700), Set.of());
+    ClusterCommand pin = new ShardingCommand.SetPins(Map.of(3, 700), Set.of());
     apply(pin);
     passChecks();
-    apply(new ClusterCommand.SetPins(Map.of(), Set.of(3)));
+    apply(new ShardingCommand.SetPins(Map.of(), Set.of(3)));
     apply(pin);
     passChecks();
-    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false));
+    apply(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, false));
     passChecks();
     assertThat(map().sharding().rule()).isEqualTo(SlotRule.HASH_TAGS.withPin(3, 700));
   }
@@ -176,7 +178,7 @@ class SplitDecisionsTest {
   void pinsOfEmptyDatabasesSpreadOverGroupsAndTheirFutureHalves() {
     for (int database : List.of(1, 2, 3, 4, 2)) {
       int slot = new Census(map(), List.of(), List.of()).slotFor(database, Optional.empty());
-      apply(new ClusterCommand.SetPins(Map.of(database, slot), Set.of()));
+      apply(new ShardingCommand.SetPins(Map.of(database, slot), Set.of()));
       passChecks();
     }
     assertThat(map().sharding().rule().pins()).isEqualTo(Map.of(1, 0, 2, 512, 3, 256, 4, 768));
@@ -184,7 +186,7 @@ class SplitDecisionsTest {
 
   private void passChecks() {
     while (map().sharding().ruleChange().isInProgress()) {
-      apply(new ClusterCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
+      apply(new ShardingCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
     }
   }
 
@@ -211,7 +213,7 @@ class SplitDecisionsTest {
   }
 
   private ClusterResult take(SplitStep step) {
-    return apply(new ClusterCommand.ChangeSplit(step));
+    return apply(new ShardingCommand.ChangeSplit(step));
   }
 
   private ClusterResult apply(ClusterCommand command) {

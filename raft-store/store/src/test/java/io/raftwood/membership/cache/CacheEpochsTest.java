@@ -8,6 +8,7 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -85,7 +86,7 @@ class CacheEpochsTest {
   void theFirstEpochBeginsAtOnceWhenAllHaveAMemory() {
     directory.offer(map(CacheGroup.unborn("cache-0"), 0, 0, 0));
     epochs.tick();
-    assertThat(proposed).containsExactly(new ClusterCommand.BeginCacheEpoch("cache-0", false));
+    assertThat(proposed).containsExactly(new CacheRosterCommand.BeginCacheEpoch("cache-0", false));
   }
 
   @Test
@@ -106,7 +107,7 @@ class CacheEpochsTest {
     pass(Duration.ofSeconds(2));
     assertThat(proposed).isEmpty();
     pass(Duration.ofSeconds(1));
-    assertThat(proposed).containsExactly(new ClusterCommand.BeginCacheEpoch(GROUP, false));
+    assertThat(proposed).containsExactly(new CacheRosterCommand.BeginCacheEpoch(GROUP, false));
   }
 
   @Test
@@ -136,7 +137,7 @@ class CacheEpochsTest {
     reporting(Role.FOLLOWER, Duration.ofSeconds(9));
     assertThat(proposed).as("not for long").isEmpty();
     reporting(Role.FOLLOWER, Duration.ofSeconds(3));
-    assertThat(proposed).containsExactly(new ClusterCommand.BeginCacheEpoch(GROUP, true));
+    assertThat(proposed).containsExactly(new CacheRosterCommand.BeginCacheEpoch(GROUP, true));
   }
 
   private void reporting(Role role, Duration time) {
@@ -202,12 +203,12 @@ class CacheEpochsTest {
     MembershipStep change = new MembershipStep.ChangeVoters(peers(0, 0, 1));
     assertThat(admit(keeper, before, actual, change)).isEmpty();
     assertThat(proposed)
-        .containsExactly(new ClusterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), false));
+        .containsExactly(new CacheRosterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), false));
     ClusterMap asked = map(group(seats(0, 0, 0), seats(0, 0, 1)), 0, 0, 1);
     assertThat(admit(keeper, asked, actual, change)).contains(change);
     keeper.done(asked, GROUP, change);
     assertThat(proposed)
-        .contains(new ClusterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), true))
+        .contains(new CacheRosterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), true))
         .hasSize(2);
   }
 

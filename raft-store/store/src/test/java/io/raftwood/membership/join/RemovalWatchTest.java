@@ -7,6 +7,7 @@ import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -66,7 +67,7 @@ class RemovalWatchTest {
     }
     assertThat(asked)
         .hasSizeBetween(3, 6)
-        .containsOnly(new ClusterCommand.RecordStart("n3", Formations.incarnation(3), 0));
+        .containsOnly(new MembershipCommand.RecordStart("n3", Formations.incarnation(3), 0));
     assertThat(removed).isEmpty();
     reply = new ClusterResult.UnknownNode("n3");
     for (int i = 0; i < 12; i++) {

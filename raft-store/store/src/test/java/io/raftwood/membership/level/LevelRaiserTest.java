@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.admin.LevelReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.level.FeatureLevel;
@@ -39,7 +39,7 @@ class LevelRaiserTest {
       new LevelControl(() -> Optional.of(meta.map()), members, meta::level, () -> false);
 
   LevelRaiserTest() {
-    meta.execute(new ClusterCommand.FormCluster(FORMATION));
+    meta.execute(new MembershipCommand.FormCluster(FORMATION));
     for (Formation.Member member : FORMATION.members()) {
       nodes.put(member.name(), new Node(member.name(), member.incarnation()));
     }
@@ -197,7 +197,7 @@ class LevelRaiserTest {
         () -> {
           replaceDisk("n3", State.OLD);
           Node node = nodes.get("n3");
-          meta.execute(new ClusterCommand.RegisterIncarnation("n3", node.incarnation, 0));
+          meta.execute(new MembershipCommand.RegisterIncarnation("n3", node.incarnation, 0));
         };
     tick(3);
     assertThat(meta.level()).isEqualTo(1);
@@ -259,8 +259,8 @@ class LevelRaiserTest {
   }
 
   private CompletableFuture<?> register(String name) {
-    ClusterCommand.RegisterIncarnation command =
-        new ClusterCommand.RegisterIncarnation(name, nodes.get(name).incarnation, 0);
+    MembershipCommand.RegisterIncarnation command =
+        new MembershipCommand.RegisterIncarnation(name, nodes.get(name).incarnation, 0);
     return newcomers.admit(
         command,
         () -> {

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.peer.NodeAddress;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class MetaGroupAccessTest {
   private static final ClusterMap MAP = InitialPlacement.of(Formations.of(3, 1));
-  private static final ClusterCommand COMMAND = new ClusterCommand.IssueTableId(7);
+  private static final ClusterCommand COMMAND = new PlacementCommand.IssueTableId(7);
   private static final ClusterResult DONE = new ClusterResult.Accepted(1, false);
 
   private final Deque<CompletableFuture<ClusterCommandReply>> replies = new ArrayDeque<>();

@@ -12,6 +12,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MemberStateChange;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -68,7 +69,7 @@ class OperatorChangesTest {
     assertThat(reply.verdict()).isEqualTo(Verdict.MADE);
     assertThat(proposed)
         .containsExactly(
-            new ClusterCommand.ChangePlacement(
+            new PlacementCommand.ChangePlacement(
                 List.of(new MemberStateChange("n2", MemberState.DRAINING)),
                 List.of(
                     new GroupPreference("data-0", List.of("n1", "n4", "n3")),

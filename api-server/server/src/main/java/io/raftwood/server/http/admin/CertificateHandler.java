@@ -3,6 +3,7 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -30,7 +31,7 @@ public final class CertificateHandler {
 
   private void revoke(ApiExchange call) {
     String node = AdminParameters.nodeName(call);
-    ClusterCommand command = new ClusterCommand.RevokeCertificates(node, seconds(call));
+    ClusterCommand command = new MembershipCommand.RevokeCertificates(node, seconds(call));
     call.respondWhen(admin.propose(command, call.deadline()), result -> reply(result, node));
   }
 

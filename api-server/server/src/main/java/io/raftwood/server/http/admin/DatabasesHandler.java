@@ -2,7 +2,7 @@ package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SlotRules;
-import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.kv.DatabaseLimit;
@@ -99,14 +99,14 @@ public record DatabasesHandler(ClusterAdmin admin) {
             : admin.growth().census().thenApply(census -> census.slotFor(database, group));
     return change(
         call,
-        chosen.thenApply(slot -> new ClusterCommand.SetPins(Map.of(database, slot), Set.of())));
+        chosen.thenApply(slot -> new ShardingCommand.SetPins(Map.of(database, slot), Set.of())));
   }
 
   private CompletableFuture<Reply> unpin(ApiExchange call) {
     return change(
         call,
         CompletableFuture.completedFuture(
-            new ClusterCommand.SetPins(Map.of(), Set.of(database(call)))));
+            new ShardingCommand.SetPins(Map.of(), Set.of(database(call)))));
   }
 
   private static int database(ApiExchange call) {
@@ -120,7 +120,7 @@ public record DatabasesHandler(ClusterAdmin admin) {
   }
 
   private CompletableFuture<Reply> change(
-      ApiExchange call, CompletableFuture<ClusterCommand.SetPins> planned) {
+      ApiExchange call, CompletableFuture<ShardingCommand.SetPins> planned) {
     boolean force = ChangeHandler.force(call);
     Deadline deadline = call.deadline();
     return planned

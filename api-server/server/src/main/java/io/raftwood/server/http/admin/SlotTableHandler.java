@@ -4,9 +4,9 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.TableIdRefusal;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.server.client.Outcome;
@@ -86,9 +86,9 @@ public final class SlotTableHandler {
       call.respond(Reply.of(Outcome.NO_PUBLIC_KEY));
       return;
     }
-    long id = Math.floorMod(random.nextLong(), ClusterCommand.TABLE_ID_END);
+    long id = Math.floorMod(random.nextLong(), PlacementCommand.TABLE_ID_END);
     call.respondWhen(
-        admin.propose(new ClusterCommand.IssueTableId(id), call.deadline()),
+        admin.propose(new PlacementCommand.IssueTableId(id), call.deadline()),
         result ->
             result instanceof ClusterResult.Accepted
                 ? Reply.body(Outcome.OK, encrypted(key.get(), id), Reply.TEXT)
@@ -126,7 +126,7 @@ public final class SlotTableHandler {
   private CompletableFuture<Reply> spend(
       ApiExchange call, long id, Supplier<CompletableFuture<Reply>> then) {
     return admin
-        .propose(new ClusterCommand.RedeemTableId(id, List.of(), 0), call.deadline())
+        .propose(new PlacementCommand.RedeemTableId(id, List.of(), 0), call.deadline())
         .thenCompose(
             result ->
                 result instanceof ClusterResult.Accepted
@@ -160,7 +160,7 @@ public final class SlotTableHandler {
       return spend(call, id, e);
     }
     return admin
-        .propose(new ClusterCommand.RedeemTableId(id, wish, map.get().epoch()), call.deadline())
+        .propose(new PlacementCommand.RedeemTableId(id, wish, map.get().epoch()), call.deadline())
         .thenCompose(result -> redeemed(call, id, table, repetitions, result));
   }
 

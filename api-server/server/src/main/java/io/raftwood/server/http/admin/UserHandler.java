@@ -3,9 +3,10 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.UserRefusal;
+import io.raftwood.cluster.command.UsersCommand;
+import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
@@ -140,7 +141,7 @@ public final class UserHandler {
             .thenCompose(
                 hash ->
                     admin.propose(
-                        new ClusterCommand.PutUser(rule, name, roles, hash, databases, channels),
+                        new UsersCommand.PutUser(rule, name, roles, hash, databases, channels),
                         call.deadline())),
         UserHandler::reply);
   }
@@ -170,12 +171,12 @@ public final class UserHandler {
     if (roles.isEmpty() && change.databases().isEmpty() && change.channels().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, DATABASES);
     }
-    propose(call, new ClusterCommand.ChangeUser(name, change));
+    propose(call, new UsersCommand.ChangeUser(name, change));
   }
 
   private void dropOldPassword(ApiExchange call) {
     requireLevel(Feature.USER_CHANGES, "two passwords");
-    propose(call, new ClusterCommand.ChangeUser(name(call), UserChange.DROP_OLD_PASSWORD));
+    propose(call, new UsersCommand.ChangeUser(name(call), UserChange.DROP_OLD_PASSWORD));
   }
 
   private void propose(ApiExchange call, ClusterCommand command) {
@@ -225,7 +226,7 @@ public final class UserHandler {
   }
 
   private void remove(ApiExchange call) {
-    propose(call, new ClusterCommand.RemoveUser(name(call)));
+    propose(call, new UsersCommand.RemoveUser(name(call)));
   }
 
   private static String name(ApiExchange call) {

@@ -1,0 +1,77 @@
+package io.raftwood.cluster.command;
+
+import io.raftwood.cluster.GroupPreference;
+import java.util.List;
+
+/** A command that changes where replicas should be. */
+public sealed interface PlacementCommand extends ClusterCommand {
+  /** Ids of the slot table have 16 decimal digits: they end below this. */
+  long TABLE_ID_END = 10_000_000_000_000_000L;
+
+  /**
+   * Changes the desired placement: nodes are marked and groups get other voters, all at once. A
+   * node that is new to a group must have registered itself and be active once the marks are made;
+   * the meta group's voters can only be put in another order.
+   *
+   * @param marks nodes that are to be drained or undrained
+   * @param groups distinct groups with all their voters; a learner among these stops being one
+   * @param expectedEpoch the map's epoch that the change was planned on; 0 = any
+   */
+  record ChangePlacement(
+      List<MemberStateChange> marks, List<GroupPreference> groups, long expectedEpoch)
+      implements PlacementCommand {
+    public ChangePlacement {
+      marks = List.copyOf(marks);
+      groups = List.copyOf(groups);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.changePlacement(this);
+    }
+  }
+
+  /**
+   * Issues an id for {@code set_table}, good for ten seconds of replicated time; at most 128 are
+   * outstanding.
+   *
+   * @param id drawn by the proposer, 0..10^16-1
+   */
+  record IssueTableId(long id) implements PlacementCommand {
+    public IssueTableId {
+      checkTableId(id);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.issueTableId(this);
+    }
+  }
+
+  /**
+   * Uses an id up and, in the same step, changes the placement of groups. An id that is not
+   * outstanding and a map that has moved on change nothing; every other outcome uses the id up.
+   *
+   * @param id an id that was issued
+   * @param preferences distinct groups; empty = the id alone is used up
+   * @param expectedEpoch the map's epoch that the preferences were made from; 0 = whatever it is
+   */
+  record RedeemTableId(long id, List<GroupPreference> preferences, long expectedEpoch)
+      implements PlacementCommand {
+    public RedeemTableId {
+      checkTableId(id);
+      preferences = List.copyOf(preferences);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.redeemTableId(this);
+    }
+  }
+
+  private static void checkTableId(long id) {
+    if (id < 0 || id >= TABLE_ID_END) {
+      throw new IllegalArgumentException("an id of 16 digits, not " + id);
+    }
+  }
+}
