@@ -30,6 +30,7 @@ import io.raftwood.tree.TreePurger;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The factory of a group's state machines and of its leader's housekeepers.
@@ -76,32 +77,31 @@ public record GroupMachines(
 
   public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
-        ? List.of(
-            new ClusterMachine(), new GuardMachine(), new LimitMachine(), new BackupStatusMachine())
-        : List.of(
-            new KvMachine(expired),
-            redis.apply(group),
-            new FlushMachine(),
-            new EvictionMachine(),
-            new SubscriptionMachine(),
-            new TreeMachine(trees.observer(group)),
-            new SweepMachine(TRIMS),
-            new RestoreMachine(ARCHIVES));
+        ? ofMeta()
+        : ofData(
+            new KvMachine(expired), redis.apply(group), new TreeMachine(trees.observer(group)));
   }
 
   /** A state machine of each family, except the cache's. */
   public static List<Machine> ofAllFamilies() {
+    List<Machine> data = ofData(new KvMachine(), new RedisMachine(), new TreeMachine());
+    return Stream.concat(ofMeta().stream(), data.stream()).toList();
+  }
+
+  private static List<Machine> ofMeta() {
     return List.of(
-        new ClusterMachine(),
-        new GuardMachine(),
-        new LimitMachine(),
-        new BackupStatusMachine(),
-        new EvictionMachine(),
-        new KvMachine(),
-        new RedisMachine(),
+        new ClusterMachine(), new GuardMachine(), new LimitMachine(), new BackupStatusMachine());
+  }
+
+  /** The arguments are those that report to a node's metrics. */
+  private static List<Machine> ofData(KvMachine records, RedisMachine redis, TreeMachine trees) {
+    return List.of(
+        records,
+        redis,
         new FlushMachine(),
+        new EvictionMachine(),
         new SubscriptionMachine(),
-        new TreeMachine(),
+        trees,
         new SweepMachine(TRIMS),
         new RestoreMachine(ARCHIVES));
   }
