@@ -5,20 +5,19 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.MetaMachine;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.ClusterRow;
 import io.raftwood.storage.StorageView;
 
 /**
  * Stores the {@link BackupStatus} in one row of the meta group. Commands carry their own time:
  * alerts compare it with a wall clock, which replicated time can lead.
  */
-public final class BackupStatusMachine implements Machine {
+public final class BackupStatusMachine extends MetaMachine<BackupStatusMachine.Update> {
   private static final int FAMILY = 19;
-  private static final Bytes KEY = Bytes.of(Keyspace.CLUSTER.tag(), 125);
+  private static final Bytes KEY = ClusterRow.BACKUP_STATUS.key();
   private static final Layout<Update> UPDATE =
       Layout.inFormat(
           1,
@@ -26,7 +25,11 @@ public final class BackupStatusMachine implements Machine {
               new Update(
                   f.flag(Update::completes), f.varint(Update::now), f.varint(Update::maxAge)));
 
-  private record Update(boolean completes, long now, long maxAge) {}
+  record Update(boolean completes, long now, long maxAge) {}
+
+  public BackupStatusMachine() {
+    super(FAMILY, Feature.BACKUP_STATUS, UPDATE);
+  }
 
   public static Command complete(long nowMillis) {
     return Command.of(FAMILY, UPDATE.encode(new Update(true, nowMillis, 0)));
@@ -46,40 +49,7 @@ public final class BackupStatusMachine implements Machine {
   }
 
   @Override
-  public int family() {
-    return FAMILY;
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.BACKUP_STATUS.level();
-  }
-
-  /** Backups go on while disks are full. */
-  @Override
-  public boolean adds(Bytes command) {
-    return false;
-  }
-
-  @Override
-  public boolean isMetered() {
-    return false;
-  }
-
-  /** A replica of the meta group cannot be taken out of service. */
-  @Override
-  public boolean failsFatally() {
-    return true;
-  }
-
-  @Override
-  public Bytes apply(ApplyContext context, Bytes command) {
-    Update update;
-    try {
-      update = UPDATE.decode(command);
-    } catch (MalformedBytesException e) {
-      throw new CorruptEntryException("backup status: " + e.getMessage(), e);
-    }
+  protected Bytes applyDecoded(ApplyContext context, Update update) {
     BackupStatus before = read(context.batch());
     Bytes after =
         BackupStatus.LAYOUT.encode(

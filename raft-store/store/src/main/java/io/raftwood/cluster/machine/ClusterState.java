@@ -13,25 +13,15 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.ClusterRow;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The rows of {@link Keyspace#CLUSTER}: one with the map, one for every retired incarnation, one
- * with the users, one with the ids of the slot table, and two for every node that is gone. Apply
- * thread only.
- */
+/** The rows of {@link ClusterMachine}. Apply thread only. */
 final class ClusterState {
-  private static final Bytes MAP_KEY = Bytes.of(Keyspace.CLUSTER.tag(), 0);
-  private static final int RETIRED = 1;
-  private static final Bytes USERS_KEY = Bytes.of(Keyspace.CLUSTER.tag(), 2);
-  private static final Bytes TABLE_IDS_KEY = Bytes.of(Keyspace.CLUSTER.tag(), 3);
-  private static final int NEXT_INDEX = 4;
-
   private final StorageBatch batch;
 
   ClusterState(StorageBatch batch) {
@@ -40,19 +30,19 @@ final class ClusterState {
 
   /** The encoded map; empty bytes before the cluster is formed. */
   static Bytes encodedMap(StorageView view) {
-    return view.get(MAP_KEY).orElse(Bytes.EMPTY);
+    return view.get(ClusterRow.MAP.key()).orElse(Bytes.EMPTY);
   }
 
   Optional<ClusterMap> map() {
     try {
-      return batch.get(MAP_KEY).map(ClusterMapCodec::decode);
+      return batch.get(ClusterRow.MAP.key()).map(ClusterMapCodec::decode);
     } catch (MalformedBytesException e) {
       throw new StorageException("the cluster map's row cannot be decoded", e);
     }
   }
 
   void store(ClusterMap map) {
-    batch.put(MAP_KEY, ClusterMapCodec.encode(map));
+    batch.put(ClusterRow.MAP.key(), ClusterMapCodec.encode(map));
   }
 
   /** Stores {@code map} with its epoch raised by one. */
@@ -75,31 +65,31 @@ final class ClusterState {
 
   /** The encoded users; empty bytes before there was one. */
   static Bytes encodedUsers(StorageView view) {
-    return view.get(USERS_KEY).orElse(Bytes.EMPTY);
+    return view.get(ClusterRow.USERS.key()).orElse(Bytes.EMPTY);
   }
 
   Users users() {
     try {
-      return Users.decode(batch.get(USERS_KEY).orElse(Bytes.EMPTY));
+      return Users.decode(batch.get(ClusterRow.USERS.key()).orElse(Bytes.EMPTY));
     } catch (MalformedBytesException e) {
       throw new StorageException("the users' row cannot be decoded", e);
     }
   }
 
   void store(Users users) {
-    batch.put(USERS_KEY, users.encode());
+    batch.put(ClusterRow.USERS.key(), users.encode());
   }
 
   TableIds tableIds() {
     try {
-      return TableIds.decode(batch.get(TABLE_IDS_KEY));
+      return TableIds.decode(batch.get(ClusterRow.TABLE_IDS.key()));
     } catch (MalformedBytesException e) {
       throw new StorageException("the table ids' row cannot be decoded", e);
     }
   }
 
   void store(TableIds ids) {
-    batch.put(TABLE_IDS_KEY, ids.encode());
+    batch.put(ClusterRow.TABLE_IDS.key(), ids.encode());
   }
 
   boolean retired(String incarnation) {
@@ -145,11 +135,10 @@ final class ClusterState {
   }
 
   private static Bytes nextIndexKey(String key) {
-    return new ByteWriter().u8(Keyspace.CLUSTER.tag()).u8(NEXT_INDEX).text(key).toBytes();
+    return new ByteWriter().raw(ClusterRow.NEXT_INDEX.key()).text(key).toBytes();
   }
 
   private static Bytes retiredKey(String incarnation) {
-    ByteWriter key = new ByteWriter().u8(Keyspace.CLUSTER.tag()).u8(RETIRED);
-    return key.raw(ClusterFields.ID.encode(incarnation)).toBytes();
+    return ClusterRow.RETIRED.key().concat(ClusterFields.ID.encode(incarnation));
   }
 }

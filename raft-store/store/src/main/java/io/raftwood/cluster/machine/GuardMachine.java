@@ -6,15 +6,14 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.CutCounts.Kind;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.MetaMachine;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.ClusterRow;
 import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -27,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Stores the {@link SplitGuard} in the meta group, with a row for each kind of request. */
-public final class GuardMachine implements Machine {
+public final class GuardMachine extends MetaMachine<GuardMachine.Update> {
   public static final int FAMILY = 10;
 
   /** The most kinds in one {@link #report}, which then has at most about 200 KiB. */
@@ -45,8 +44,8 @@ public final class GuardMachine implements Machine {
                   Duration.ofMillis(f.counter(guard -> guard.observed().toMillis())),
                   Optional.empty()));
 
-  private static final Bytes START_KEY = Bytes.of(Keyspace.CLUSTER.tag(), 0x10, 0);
-  private static final Bytes COUNTS_PREFIX = Bytes.of(Keyspace.CLUSTER.tag(), 0x10, 1);
+  private static final Bytes START_KEY = ClusterRow.SPLIT_GUARD.key().concat(Bytes.of(0));
+  private static final Bytes COUNTS_PREFIX = ClusterRow.SPLIT_GUARD.key().concat(Bytes.of(1));
   private static final Layout<Long> START = Layout.inFormat(1, f -> f.u64(millis -> millis));
   private static final Layout<CutCounts> COUNTS = Layout.inFormat(1, CutCounts.LAYOUT);
   private static final Layout<Update> UPDATE =
@@ -57,7 +56,11 @@ public final class GuardMachine implements Machine {
                   f.u16(Update::cleared),
                   f.list(Update::seen, CutCounts.LAYOUT, REPORT_KINDS_MAX)));
 
-  private record Update(int cleared, List<CutCounts> seen) {}
+  record Update(int cleared, List<CutCounts> seen) {}
+
+  public GuardMachine() {
+    super(FAMILY, Feature.SPLIT_GUARD, UPDATE);
+  }
 
   /** The command that adds what a node has counted. */
   public static Command report(List<CutCounts> seen) {
@@ -70,35 +73,8 @@ public final class GuardMachine implements Machine {
   }
 
   @Override
-  public int family() {
-    return FAMILY;
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.SPLIT_GUARD.level();
-  }
-
-  @Override
   public int queryLevel(Bytes query) {
     return Feature.SPLIT_GUARD.level();
-  }
-
-  /** The rows are bounded, and full disks are a reason to grow. */
-  @Override
-  public boolean adds(Bytes command) {
-    return false;
-  }
-
-  @Override
-  public boolean isMetered() {
-    return false;
-  }
-
-  /** A replica of the meta group cannot be taken out of service. */
-  @Override
-  public boolean failsFatally() {
-    return true;
   }
 
   @Override
@@ -110,13 +86,7 @@ public final class GuardMachine implements Machine {
   }
 
   @Override
-  public Bytes apply(ApplyContext context, Bytes command) {
-    Update update;
-    try {
-      update = UPDATE.decode(command);
-    } catch (MalformedBytesException e) {
-      throw new CorruptEntryException("split guard: " + e.getMessage(), e);
-    }
+  protected Bytes applyDecoded(ApplyContext context, Update update) {
     StorageBatch batch = context.batch();
     long now = context.clockMillis();
     if (update.cleared() != 0) {

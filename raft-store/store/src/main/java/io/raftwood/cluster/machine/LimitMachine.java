@@ -7,19 +7,18 @@ import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.MetaMachine;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.ClusterRow;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /** Stores the size limits of the Redis databases in one row of the meta group. */
-public final class LimitMachine implements Machine {
+public final class LimitMachine extends MetaMachine<LimitMachine.Update> {
   public static final int FAMILY = 13;
 
   /** The only query; {@link #LIMITS} reads its reply. */
@@ -29,7 +28,7 @@ public final class LimitMachine implements Machine {
   public static final Layout<List<DatabaseLimit>> LIMITS =
       Layout.inFormat(1, f -> f.list(all -> all, DatabaseLimit.LAYOUT, KvLimits.DATABASES));
 
-  private static final Bytes KEY = Bytes.of(Keyspace.CLUSTER.tag(), 109);
+  private static final Bytes KEY = ClusterRow.DATABASE_LIMITS.key();
   private static final Layout<Update> UPDATE =
       Layout.inFormat(
           1,
@@ -38,7 +37,11 @@ public final class LimitMachine implements Machine {
                   f.count(Update::database, 0, KvLimits.DATABASES - 1),
                   f.field(Update::limit, DatabaseLimit.LAYOUT)));
 
-  private record Update(int database, DatabaseLimit limit) {}
+  record Update(int database, DatabaseLimit limit) {}
+
+  public LimitMachine() {
+    super(FAMILY, Feature.DATABASE_LIMITS, UPDATE);
+  }
 
   public static Command set(int database, DatabaseLimit limit) {
     return Command.of(FAMILY, UPDATE.encode(new Update(database, limit)));
@@ -51,40 +54,7 @@ public final class LimitMachine implements Machine {
   }
 
   @Override
-  public int family() {
-    return FAMILY;
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.DATABASE_LIMITS.level();
-  }
-
-  /** A limit is a remedy for full disks. */
-  @Override
-  public boolean adds(Bytes command) {
-    return false;
-  }
-
-  @Override
-  public boolean isMetered() {
-    return false;
-  }
-
-  /** A replica of the meta group cannot be taken out of service. */
-  @Override
-  public boolean failsFatally() {
-    return true;
-  }
-
-  @Override
-  public Bytes apply(ApplyContext context, Bytes command) {
-    Update update;
-    try {
-      update = UPDATE.decode(command);
-    } catch (MalformedBytesException e) {
-      throw new CorruptEntryException("database limit: " + e.getMessage(), e);
-    }
+  protected Bytes applyDecoded(ApplyContext context, Update update) {
     List<DatabaseLimit> limits = new ArrayList<>(read(context.batch()));
     limits.set(update.database(), update.limit());
     context.batch().put(KEY, LIMITS.encode(limits));
