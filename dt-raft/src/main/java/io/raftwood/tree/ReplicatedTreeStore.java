@@ -2,6 +2,7 @@ package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -23,7 +24,7 @@ public final class ReplicatedTreeStore implements TreeStore {
   public CompletableFuture<Replicated<TreeResult>> execute(
       TreeCommand command, RequestOptions options) {
     return client
-        .write(command.slot(), TreeMachine.FAMILY, TreeCommandCodec.encode(command), options)
+        .write(command.slot(), Family.TREE.id(), TreeCommandCodec.encode(command), options)
         .thenApply(ReplicatedTreeStore::decode);
   }
 
@@ -41,7 +42,7 @@ public final class ReplicatedTreeStore implements TreeStore {
   private CompletableFuture<Replicated<TreeResult>> read(
       int slot, TreeQuery query, RequestOptions options) {
     return client
-        .read(slot, new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)), options)
+        .read(slot, new Query(Family.TREE.id(), TreeQueryCodec.encode(query)), options)
         .thenApply(ReplicatedTreeStore::decode);
   }
 

@@ -7,6 +7,7 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
@@ -21,7 +22,7 @@ import java.util.Optional;
 public final class TreeArchive implements Archive {
   @Override
   public int family() {
-    return TreeMachine.FAMILY;
+    return Family.TREE.id();
   }
 
   @Override

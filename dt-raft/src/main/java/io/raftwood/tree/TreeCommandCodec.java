@@ -17,6 +17,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
@@ -35,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The codec for commands of family {@link TreeMachine#FAMILY}, specified in {@code
+ * The codec for commands of family {@link Family#TREE}, specified in {@code
  * docs/internals/formats}.
  */
 public final class TreeCommandCodec {

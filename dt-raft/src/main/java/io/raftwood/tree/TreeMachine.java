@@ -2,6 +2,7 @@ package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.QueryContext;
@@ -23,8 +24,6 @@ import java.util.Optional;
  * query sees one consistent state.
  */
 public final class TreeMachine implements TransactionalMachine {
-  /** The family of trees in log entries. */
-  public static final int FAMILY = 4;
 
   /** Deletes the rows of foreign trees after a split. */
   public static final RowSweep TRIM =
@@ -50,7 +49,7 @@ public final class TreeMachine implements TransactionalMachine {
 
   @Override
   public int family() {
-    return FAMILY;
+    return Family.TREE.id();
   }
 
   @Override

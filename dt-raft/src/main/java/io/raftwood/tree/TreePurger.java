@@ -1,6 +1,7 @@
 package io.raftwood.tree;
 
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.TreeCommand;
@@ -13,7 +14,7 @@ public final class TreePurger implements Housekeeper {
   private static final int ROWS = 2000;
 
   private static final Command PURGE =
-      Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(new TreeCommand.Purge(ROWS)));
+      Command.of(Family.TREE.id(), TreeCommandCodec.encode(new TreeCommand.Purge(ROWS)));
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {

@@ -12,6 +12,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
+import io.raftwood.raft.Family;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeQuery.Get;
@@ -25,8 +26,7 @@ import io.raftwood.tree.model.TreeQuery.Range;
 import io.raftwood.tree.model.TreeQuery.Seek;
 
 /**
- * The codec for queries of family {@link TreeMachine#FAMILY}, specified in {@code
- * docs/internals/formats}.
+ * The codec for queries of family {@link Family#TREE}, specified in {@code docs/internals/formats}.
  */
 public final class TreeQueryCodec {
   private static final int RANGE = 3;

@@ -16,6 +16,7 @@ import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
+import io.raftwood.raft.Family;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeResult;
@@ -43,9 +44,8 @@ import io.raftwood.tree.model.TreeResult.UpNode;
 import io.raftwood.tree.model.TreeResult.ValueSet;
 
 /**
- * The codec for results of family {@link TreeMachine#FAMILY}, specified in {@code
- * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
- * not change within a format.
+ * The codec for results of family {@link Family#TREE}, specified in {@code docs/internals/formats}.
+ * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class TreeResultCodec {
   private static final Layout<TreeResult> LAYOUT =

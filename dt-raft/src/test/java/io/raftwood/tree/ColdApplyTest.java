@@ -18,6 +18,7 @@ import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.AppliedEntry;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.StateHash;
@@ -288,15 +289,15 @@ class ColdApplyTest {
             .toList();
     RestoreCommand put =
         new RestoreCommand.Put(
-            Bytes.wrap(new byte[16]), RestoreRule.OVERWRITE, KvCommand.FAMILY, items);
-    group.apply(Command.of(RestoreCommand.FAMILY, put.encode()));
+            Bytes.wrap(new byte[16]), RestoreRule.OVERWRITE, Family.KV.id(), items);
+    group.apply(Command.of(Family.RESTORE.id(), put.encode()));
   }
 
   private static Command kv(KvCommand command) {
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(command));
   }
 
   private static Command tree(TreeCommand command) {
-    return Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command));
+    return Command.of(Family.TREE.id(), TreeCommandCodec.encode(command));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
@@ -55,7 +56,7 @@ class ReplicatedTreeStoreTest {
     @Override
     public CompletableFuture<Replicated<Bytes>> write(
         RoutingKey key, int family, Bytes command, RequestOptions options) {
-      assertThat(family).isEqualTo(TreeMachine.FAMILY);
+      assertThat(family).isEqualTo(Family.TREE.id());
       slots.add(key.placement(SlotRule.WHOLE_NAME));
       revision++;
       return reply(machine.apply(new ApplyContext(batch, revision, 0), command));
@@ -64,7 +65,7 @@ class ReplicatedTreeStoreTest {
     @Override
     public CompletableFuture<Replicated<Bytes>> read(
         RoutingKey key, Query query, RequestOptions options) {
-      assertThat(query.family()).isEqualTo(TreeMachine.FAMILY);
+      assertThat(query.family()).isEqualTo(Family.TREE.id());
       slots.add(key.placement(SlotRule.WHOLE_NAME));
       return reply(machine.query(new QueryContext(batch, 0), query.payload()));
     }

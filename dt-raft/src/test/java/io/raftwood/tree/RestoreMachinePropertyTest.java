@@ -24,6 +24,7 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.TreeLimits;
@@ -97,7 +98,7 @@ class RestoreMachinePropertyTest {
     put(TREES, RestoreRule.RESTORE, () -> item(TREES, TreeItem.class, TreeItem::encode));
     KvCommand command = values.accepted(KvCommand.class, KvCommandCodec::encode);
     Bytes payload = KvCommandCodec.encode(command);
-    group.run(Request.command(command, KvCommand.FAMILY, payload, KvLimits.PURGE_RECORDS_MAX));
+    group.run(Request.command(command, Family.KV.id(), payload, KvLimits.PURGE_RECORDS_MAX));
   }
 
   /** A node asks for an item's slot before it sends it on, and so finds out if it is none. */
@@ -124,7 +125,7 @@ class RestoreMachinePropertyTest {
 
   private void run(RestoreCommand command, int records) {
     group
-        .run(Request.command(command, RestoreCommand.FAMILY, command.encode(), records))
+        .run(Request.command(command, Family.RESTORE.id(), command.encode(), records))
         .ifPresent(RestoreResult::decode);
   }
 

@@ -11,13 +11,13 @@ import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.InternalCommand;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.machine.UndeliveredElements;
 import io.raftwood.storage.StorageSnapshot;
@@ -140,13 +140,13 @@ class SplitModelTest {
       assertSame(store -> store.callIn(database, List.of(Bytes.utf8("keys"), Bytes.utf8("*"))));
     }
     assertSame(store -> store.call("dbsize"));
-    assertSame(store -> store.ask(new Query(RedisCommand.FAMILY, DatabaseCodec.SIZES)));
+    assertSame(store -> store.ask(new Query(Family.REDIS.id(), DatabaseCodec.SIZES)));
     assertSame(store -> SplitWrites.send(store, InternalCommand.OWNERS, Bytes.EMPTY, 0));
     assertSame(
         store ->
             store.ask(
                 new Query(
-                    TreeMachine.FAMILY,
+                    Family.TREE.id(),
                     TreeQueryCodec.encode(new TreeQuery.ListTrees(Bytes.EMPTY, 100)))));
     assertSame(store -> backup(store, new RecordArchive()));
     assertSame(store -> backup(store, new TreeArchive()));

@@ -8,6 +8,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -146,7 +147,7 @@ final class SplitWrites {
                 tree, Bytes.utf8(name()), Bytes.EMPTY, Optional.of(FruitTree.FOUR));
     return new Write(
         tree.slot(),
-        store -> store.apply(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command))));
+        store -> store.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
   }
 
   private String name() {

@@ -13,6 +13,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.storage.Keyspace;
@@ -51,11 +52,11 @@ class TreeArchiveTest {
 
     TreeResult apply(TreeCommand command) {
       return TreeResultCodec.decode(
-          apply(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command))));
+          apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
     }
 
     RestoreResult apply(RestoreCommand command) {
-      return RestoreResult.decode(apply(Command.of(RestoreCommand.FAMILY, command.encode())));
+      return RestoreResult.decode(apply(Command.of(Family.RESTORE.id(), command.encode())));
     }
 
     private Bytes apply(Command command) {
@@ -134,7 +135,7 @@ class TreeArchiveTest {
     for (int from = 0; from < items.size(); from += chunk) {
       List<Bytes> part = items.subList(from, Math.min(items.size(), from + chunk));
       RestoreResult result =
-          target.apply(new RestoreCommand.Put(ID, RestoreRule.RESTORE, TreeMachine.FAMILY, part));
+          target.apply(new RestoreCommand.Put(ID, RestoreRule.RESTORE, Family.TREE.id(), part));
       assertThat(result.status()).isEqualTo(RestoreResult.Status.DONE);
     }
   }

@@ -8,6 +8,7 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeType;
 import io.raftwood.fixtures.ChangeFollower;
 import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.BarrierHashes;
@@ -85,8 +86,7 @@ class TreeChangesTest {
   private TreeResult ask(TreeQuery query) {
     return TreeResultCodec.decode(
         state
-            .query(
-                new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)), ReadConsistency.LOCAL)
+            .query(new Query(Family.TREE.id(), TreeQueryCodec.encode(query)), ReadConsistency.LOCAL)
             .result());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.Keyspace;
@@ -104,7 +105,7 @@ class TreeLifeTest {
     assertThat(purger.next(replica.view(), 0)).isEmpty();
     replica.apply(new TreeCommand.Drop(FruitTree.TREE));
     Command asked = purger.next(replica.view(), 0).orElseThrow();
-    assertThat(asked.family()).isEqualTo(TreeMachine.FAMILY);
+    assertThat(asked.family()).isEqualTo(Family.TREE.id());
 
     // 3 nodes, 5 entries, 1 property
     assertThat(purge(4)).isEqualTo(new TreeResult.Purged(4, true));

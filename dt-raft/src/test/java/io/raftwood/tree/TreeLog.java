@@ -2,6 +2,7 @@ package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
@@ -44,7 +45,7 @@ final class TreeLog {
         random.nextInt(8) == 0
             ? Optional.of(Bytes.utf8("retry" + random.nextInt(50)))
             : Optional.empty();
-    return new Command(TreeMachine.FAMILY, idempotencyKey, TreeCommandCodec.encode(next()));
+    return new Command(Family.TREE.id(), idempotencyKey, TreeCommandCodec.encode(next()));
   }
 
   private TreeCommand next() {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.ExtremeValues;
 import io.raftwood.fixtures.MeteredGroup;
 import io.raftwood.fixtures.MeteredGroup.Request;
+import io.raftwood.raft.Family;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
@@ -100,7 +101,7 @@ class TreeMachinePropertyTest {
     } else if (command instanceof TreeCommand.Purge purge) {
       records += purge.limit();
     }
-    return Request.command(command, TreeMachine.FAMILY, TreeCommandCodec.encode(command), records);
+    return Request.command(command, Family.TREE.id(), TreeCommandCodec.encode(command), records);
   }
 
   private static Request request(TreeQuery query) {
@@ -110,6 +111,6 @@ class TreeMachinePropertyTest {
     } else if (query instanceof TreeQuery.ListTrees page) {
       records += page.limit();
     }
-    return Request.query(query, TreeMachine.FAMILY, TreeQueryCodec.encode(query), records);
+    return Request.query(query, Family.TREE.id(), TreeQueryCodec.encode(query), records);
   }
 }

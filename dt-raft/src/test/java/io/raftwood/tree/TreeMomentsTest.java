@@ -8,6 +8,7 @@ import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.fixtures.LocalReplica;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageSnapshot;
@@ -87,7 +88,7 @@ class TreeMomentsTest {
                 insert(moving, keys.subList(8, keys.size()));
               });
           Bytes get = TreeQueryCodec.encode(new TreeQuery.Get(TREE, key));
-          assertLeaf(moving.ask(new Query(TreeMachine.FAMILY, get)), moving.state().tablet(), key);
+          assertLeaf(moving.ask(new Query(Family.TREE.id(), get)), moving.state().tablet(), key);
           assertLeaf(fresh.query(new QueryContext(before, 0), get), before, key);
         }
       }
@@ -104,7 +105,7 @@ class TreeMomentsTest {
   }
 
   private static void apply(LocalReplica moving, TreeCommand command) {
-    moving.apply(1, List.of(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command))));
+    moving.apply(1, List.of(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
   }
 
   private TreeResult ask(StorageView view, Bytes key) {

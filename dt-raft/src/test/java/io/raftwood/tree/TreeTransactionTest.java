@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
@@ -109,7 +110,7 @@ class TreeTransactionTest {
 
   private TransactionResult run(Transaction transaction) {
     index++;
-    Command command = Command.of(Transaction.FAMILY, TransactionCodec.encode(transaction));
+    Command command = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(transaction));
     StorageBatch batch = tablet.newBatch();
     Bytes entry = EntryCodec.encode(1, List.of(command));
     Bytes result = applier.apply(batch, index, 1, entry).results().get(0);
@@ -122,15 +123,15 @@ class TreeTransactionTest {
   }
 
   private static Query query(Bytes key) {
-    return new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(new TreeQuery.Get(TREE, key)));
+    return new Query(Family.TREE.id(), TreeQueryCodec.encode(new TreeQuery.Get(TREE, key)));
   }
 
   private static Step get(Bytes key) {
-    return new Step(false, TreeMachine.FAMILY, query(key).payload());
+    return new Step(false, Family.TREE.id(), query(key).payload());
   }
 
   private static Step step(TreeCommand command) {
-    return new Step(true, TreeMachine.FAMILY, TreeCommandCodec.encode(command));
+    return new Step(true, Family.TREE.id(), TreeCommandCodec.encode(command));
   }
 
   private static Bytes key(SplittableRandom random) {

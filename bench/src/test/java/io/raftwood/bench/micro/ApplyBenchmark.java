@@ -1,11 +1,11 @@
 package io.raftwood.bench.micro;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,6 +69,6 @@ public class ApplyBenchmark {
   @Benchmark
   public Bytes get() {
     KvQuery get = new KvQuery.Get(Puts.id(random.nextInt(KEYS)));
-    return group.query(new Query(KvCommand.FAMILY, KvQueryCodec.encode(get)));
+    return group.query(new Query(Family.KV.id(), KvQueryCodec.encode(get)));
   }
 }

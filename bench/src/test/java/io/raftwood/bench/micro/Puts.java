@@ -5,6 +5,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import java.util.Locale;
 
 /** Puts as the load generator makes them. */
@@ -26,6 +27,6 @@ final class Puts {
     byte[] value = new byte[VALUE_BYTES];
     value[0] = (byte) number;
     KvCommand put = new KvCommand.Put(id(number), Bytes.wrap(value), 0, 0);
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(put));
   }
 }

@@ -2,6 +2,7 @@ package io.raftwood.bench.micro;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.tree.TreeCommandCodec;
 import io.raftwood.tree.TreeMachine;
@@ -61,7 +62,7 @@ public class TreeBenchmark {
   }
 
   private List<Bytes> apply(TreeCommand command) {
-    return group.apply(List.of(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command))));
+    return group.apply(List.of(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
   }
 
   /** Deletes everything. */
@@ -82,6 +83,6 @@ public class TreeBenchmark {
   public Bytes seek() {
     Bytes key = Puts.key(random.nextInt(keys * SPACING));
     return group.query(
-        new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(new TreeQuery.Seek(TREE, key))));
+        new Query(Family.TREE.id(), TreeQueryCodec.encode(new TreeQuery.Seek(TREE, key))));
   }
 }

@@ -15,8 +15,6 @@ import java.util.function.IntPredicate;
  * @param eventsMax the group's share of {@link KvLimits#FLUSH_EVENTS_MAX}
  */
 public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int eventsMax) {
-  /** The family of flushes in log entries. As a query, a flush asks whether it would be refused. */
-  public static final int FAMILY = 11;
 
   public static final Layout<FlushCommand> LAYOUT =
       Layout.inFormat(

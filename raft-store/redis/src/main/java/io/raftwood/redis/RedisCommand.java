@@ -3,8 +3,6 @@ package io.raftwood.redis;
 /** A parsed Redis command. Immutable; created by {@code CommandTable}. */
 public sealed interface RedisCommand
     permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand, InDatabase {
-  /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
-  int FAMILY = 6;
 
   /** Whether the command may change data, which not every user may do. */
   boolean writes();

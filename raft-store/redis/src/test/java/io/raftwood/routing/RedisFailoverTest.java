@@ -11,6 +11,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.LevelGate;
@@ -111,7 +112,7 @@ class RedisFailoverTest extends DyingLeaderFixture {
   @Test
   void aPipelineOfOneWriteIsAppliedOnce() {
     assertThat(values(pipeline(INCR))).containsExactly(number(1));
-    assertThat(sent(1).family()).isEqualTo(RedisCommand.FAMILY);
+    assertThat(sent(1).family()).isEqualTo(Family.REDIS.id());
   }
 
   @Test

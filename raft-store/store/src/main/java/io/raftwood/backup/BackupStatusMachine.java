@@ -5,6 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MetaMachine;
 import io.raftwood.raft.machine.QueryContext;
@@ -16,7 +17,6 @@ import io.raftwood.storage.StorageView;
  * alerts compare it with a wall clock, which replicated time can lead.
  */
 public final class BackupStatusMachine extends MetaMachine<BackupStatusMachine.Update> {
-  private static final int FAMILY = 19;
   private static final Bytes KEY = ClusterRow.BACKUP_STATUS.key();
   private static final Layout<Update> UPDATE =
       Layout.inFormat(
@@ -28,15 +28,16 @@ public final class BackupStatusMachine extends MetaMachine<BackupStatusMachine.U
   record Update(boolean completes, long now, long maxAge) {}
 
   public BackupStatusMachine() {
-    super(FAMILY, Feature.BACKUP_STATUS, UPDATE);
+    super(Family.BACKUP_STATUS, Feature.BACKUP_STATUS, UPDATE);
   }
 
   public static Command complete(long nowMillis) {
-    return Command.of(FAMILY, UPDATE.encode(new Update(true, nowMillis, 0)));
+    return Command.of(Family.BACKUP_STATUS.id(), UPDATE.encode(new Update(true, nowMillis, 0)));
   }
 
   public static Command expect(long maxAgeMillis, long nowMillis) {
-    return Command.of(FAMILY, UPDATE.encode(new Update(false, nowMillis, maxAgeMillis)));
+    return Command.of(
+        Family.BACKUP_STATUS.id(), UPDATE.encode(new Update(false, nowMillis, maxAgeMillis)));
   }
 
   /** Decodes a command's result. */

@@ -3,6 +3,7 @@ package io.raftwood.backup;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.entry.KernelCommand;
@@ -174,7 +175,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
   }
 
   private static Command command(RestoreCommand command) {
-    return Command.of(RestoreCommand.FAMILY, command.encode());
+    return Command.of(Family.RESTORE.id(), command.encode());
   }
 
   private CompletableFuture<RestoreResult> inAllGroups(

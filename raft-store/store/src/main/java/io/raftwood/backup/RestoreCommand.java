@@ -4,16 +4,15 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.Family;
 import java.util.List;
 
 /**
- * A command that restores items into a group. Family {@value #FAMILY}, format 1, specified in
+ * A command that restores items into a group. Family {@link Family#RESTORE}, format 1, specified in
  * {@code docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 and 100 put. Safe to
  * repeat.
  */
 public sealed interface RestoreCommand {
-  /** The family of restores in log entries. */
-  int FAMILY = 5;
 
   /** The payload format that is written, and the only one that is read. */
   int FORMAT = 1;

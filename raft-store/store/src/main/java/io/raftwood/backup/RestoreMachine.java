@@ -7,6 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
@@ -46,7 +47,7 @@ public final class RestoreMachine implements Machine {
 
   @Override
   public int family() {
-    return RestoreCommand.FAMILY;
+    return Family.RESTORE.id();
   }
 
   @Override

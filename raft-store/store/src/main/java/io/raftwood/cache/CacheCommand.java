@@ -10,8 +10,6 @@ import java.util.List;
  * cache.machine.CacheMachine}. What has expired is absent.
  */
 public sealed interface CacheCommand {
-  /** The tag of the cache's commands and queries in log entries. */
-  int FAMILY = 2;
 
   <R> R dispatch(Handler<R> handler);
 

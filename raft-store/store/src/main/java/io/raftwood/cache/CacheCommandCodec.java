@@ -23,9 +23,10 @@ import io.raftwood.cache.CacheCommand.Purge;
 import io.raftwood.cache.CacheCommand.Put;
 import io.raftwood.cache.CacheCommand.SetBudget;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 
 /**
- * The codec for commands of family {@link CacheCommand#FAMILY}, specified in {@code
+ * The codec for commands of family {@link Family#CACHE}, specified in {@code
  * docs/internals/formats}.
  */
 public final class CacheCommandCodec {

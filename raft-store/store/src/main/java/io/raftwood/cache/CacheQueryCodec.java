@@ -11,9 +11,10 @@ import io.raftwood.cache.CacheQuery.Exist;
 import io.raftwood.cache.CacheQuery.Get;
 import io.raftwood.cache.CacheQuery.Stats;
 import io.raftwood.cache.CacheQuery.TimeLeft;
+import io.raftwood.raft.Family;
 
 /**
- * The codec for queries of family {@link CacheCommand#FAMILY}, specified in {@code
+ * The codec for queries of family {@link Family#CACHE}, specified in {@code
  * docs/internals/formats}.
  */
 public final class CacheQueryCodec {

@@ -15,9 +15,10 @@ import io.raftwood.cache.CacheResult.Stats;
 import io.raftwood.cache.CacheResult.TimeLeft;
 import io.raftwood.cache.CacheResult.TooLarge;
 import io.raftwood.cache.CacheResult.WrongKind;
+import io.raftwood.raft.Family;
 
 /**
- * The codec for results of family {@link CacheCommand#FAMILY}, specified in {@code
+ * The codec for results of family {@link Family#CACHE}, specified in {@code
  * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
  * not change within a format.
  */

@@ -2,6 +2,7 @@ package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CrowdedWrites;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -25,7 +26,7 @@ public final class ReplicatedCacheStore implements CacheStore {
     return CrowdedWrites.resend(
             options,
             CacheResultCodec.CROWDED,
-            () -> client.write(slot, CacheCommand.FAMILY, payload, options))
+            () -> client.write(slot, Family.CACHE.id(), payload, options))
         .thenApply(ReplicatedCacheStore::decode);
   }
 
@@ -33,7 +34,7 @@ public final class ReplicatedCacheStore implements CacheStore {
   public CompletableFuture<Replicated<CacheResult>> query(
       CacheQuery query, RequestOptions options) {
     return client
-        .read(query.slot(), new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(query)), options)
+        .read(query.slot(), new Query(Family.CACHE.id(), CacheQueryCodec.encode(query)), options)
         .thenApply(ReplicatedCacheStore::decode);
   }
 

@@ -11,8 +11,6 @@ import io.raftwood.raft.RoutingKey;
  * record exists and has exactly this version.
  */
 public sealed interface KvCommand {
-  /** The family of records in log entries ({@link io.raftwood.raft.machine.Machine#family}). */
-  int FAMILY = 1;
 
   <R> R dispatch(Handler<R> handler);
 

@@ -10,10 +10,11 @@ import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import java.util.Optional;
 
 /**
- * The codec for commands of family {@link KvCommand#FAMILY}, format 1, specified in {@code
+ * The codec for commands of family {@link Family#KV}, format 1, specified in {@code
  * docs/internals/formats}. Pure functions; thread-safe.
  *
  * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment; among those

@@ -29,12 +29,12 @@ import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
 /**
- * The codec for queries of family {@link KvCommand#FAMILY}, specified in {@code
- * docs/internals/formats}.
+ * The codec for queries of family {@link Family#KV}, specified in {@code docs/internals/formats}.
  */
 public final class KvQueryCodec {
   private static final int FORMAT = 1;

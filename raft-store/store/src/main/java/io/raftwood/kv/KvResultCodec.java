@@ -36,12 +36,12 @@ import io.raftwood.kv.KvResult.Tables;
 import io.raftwood.kv.KvResult.Totals;
 import io.raftwood.kv.KvResult.VersionMismatch;
 import io.raftwood.kv.KvResult.WrongKind;
+import io.raftwood.raft.Family;
 import java.util.Optional;
 
 /**
- * The codec for results of family {@link KvCommand#FAMILY}, specified in {@code
- * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
- * not change within a format.
+ * The codec for results of family {@link Family#KV}, specified in {@code docs/internals/formats}.
+ * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  *
  * <p>The results of a successful put and get are also written and read by hand: a layout takes
  * twice as long.

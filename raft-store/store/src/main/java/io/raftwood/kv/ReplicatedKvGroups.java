@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -87,6 +88,6 @@ public final class ReplicatedKvGroups implements KvGroups {
   }
 
   private static Query encode(KvQuery query) {
-    return new Query(KvCommand.FAMILY, KvQueryCodec.encode(query));
+    return new Query(Family.KV.id(), KvQueryCodec.encode(query));
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -19,14 +20,14 @@ public final class ReplicatedKvStore implements KvStore {
   public CompletableFuture<Replicated<KvResult>> execute(
       KvCommand command, RequestOptions options) {
     return client
-        .write(command.routingKey(), KvCommand.FAMILY, KvCommandCodec.encode(command), options)
+        .write(command.routingKey(), Family.KV.id(), KvCommandCodec.encode(command), options)
         .thenApply(ReplicatedKvStore::decode);
   }
 
   @Override
   public CompletableFuture<Replicated<KvResult>> query(KvQuery query, RequestOptions options) {
     return client
-        .read(query.routingKey(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
+        .read(query.routingKey(), new Query(Family.KV.id(), KvQueryCodec.encode(query)), options)
         .thenApply(ReplicatedKvStore::decode);
   }
 

@@ -8,6 +8,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RetryKey;
@@ -144,11 +145,11 @@ final class Forwarder {
       Command command = write.command();
       return (command.idempotencyKey().isEmpty()
               || RetryKey.of(command.idempotencyKey()).isPresent())
-          && command.family() != BundleCodec.FAMILY
+          && command.family() != Family.BUNDLE.id()
           && command.payload().length() <= LARGE_BYTES;
     }
     Query query = ((ForwardRequest.Read) request).query();
-    return query.family() != BundleCodec.FAMILY && rules.isShort(query);
+    return query.family() != Family.BUNDLE.id() && rules.isShort(query);
   }
 
   private CompletableFuture<ForwardReply.Result> sendAlone(

@@ -5,6 +5,7 @@ import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CrowdedWrites;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -109,7 +110,9 @@ public final class RequestRouter implements GroupClient, Transactions {
       Supplier<Optional<String>> owner, Transaction transaction, RequestOptions options) {
     Command command =
         new Command(
-            Transaction.FAMILY, options.idempotencyKey(), TransactionCodec.encode(transaction));
+            Family.TRANSACTION.id(),
+            options.idempotencyKey(),
+            TransactionCodec.encode(transaction));
     return CrowdedWrites.resend(options.alone(), CROWDED, () -> attempt(owner, command, options))
         .thenApply(
             done ->

@@ -3,6 +3,7 @@ package io.raftwood.routing;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -55,7 +56,7 @@ final class WriteAttempts extends Attempts {
 
   /** A bundle is sent with the options of its first part, so most need not be decoded. */
   private static boolean allPartsHaveOne(Command command, RequestOptions options) {
-    return command.family() == BundleCodec.FAMILY
+    return command.family() == Family.BUNDLE.id()
         && RetryKey.of(options.idempotencyKey()).isPresent()
         && BundleCodec.commands(command.payload()).stream().allMatch(WriteAttempts::hasRetryKey);
   }

@@ -15,6 +15,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
@@ -266,7 +267,7 @@ class RestoreMachineTest {
   void anItemThatIsNoneIsAFaultInTheLog() {
     Bytes payload =
         new RestoreCommand.Put(ID, RestoreRule.IMPORT, 1, List.of(Bytes.of(1, 2, 3))).encode();
-    assertThatThrownBy(() -> target.apply(Command.of(RestoreCommand.FAMILY, payload)))
+    assertThatThrownBy(() -> target.apply(Command.of(Family.RESTORE.id(), payload)))
         .isExactlyInstanceOf(CorruptEntryException.class);
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
@@ -33,12 +34,11 @@ final class RestoredGroup {
   private long index;
 
   KvResult apply(KvCommand command) {
-    return KvResultCodec.decode(
-        apply(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command))));
+    return KvResultCodec.decode(apply(Command.of(Family.KV.id(), KvCommandCodec.encode(command))));
   }
 
   RestoreResult apply(RestoreCommand command) {
-    return RestoreResult.decode(apply(Command.of(RestoreCommand.FAMILY, command.encode())));
+    return RestoreResult.decode(apply(Command.of(Family.RESTORE.id(), command.encode())));
   }
 
   Bytes apply(Command command) {

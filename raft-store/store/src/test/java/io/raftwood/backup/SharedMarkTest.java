@@ -10,6 +10,7 @@ import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.KernelCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class SharedMarkTest {
 
   private static RestoreCommand put(RestoreRule rule, int database, boolean redisAlone) {
     Bytes item = new DatabaseItem(database, new RecordItem(KEY, 1, 1, 0, NAME).encode()).encode();
-    return new RestoreCommand.Put(ID, rule, KvCommand.FAMILY, List.of(item), redisAlone);
+    return new RestoreCommand.Put(ID, rule, Family.KV.id(), List.of(item), redisAlone);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -72,7 +73,7 @@ class ReplicatedKvGroupsTest {
     }
 
     private CompletableFuture<Replicated<Bytes>> reply(String whom, Query query) {
-      assertThat(query.family()).isEqualTo(KvCommand.FAMILY);
+      assertThat(query.family()).isEqualTo(Family.KV.id());
       assertThat(KvQueryCodec.decode(query.payload())).isEqualTo(QUERY);
       asked.add(whom);
       return reply;

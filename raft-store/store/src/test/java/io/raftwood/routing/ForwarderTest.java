@@ -13,6 +13,7 @@ import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.BundleCodec;
@@ -72,7 +73,7 @@ class ForwarderTest {
     assertThat(asked.get(0).join().result()).isEqualTo(Bytes.utf8("result 0"));
     assertThat(sent).hasSize(2);
     Command together = ((ForwardRequest.Write) sent.get(1)).command();
-    assertThat(together.family()).isEqualTo(BundleCodec.FAMILY);
+    assertThat(together.family()).isEqualTo(Family.BUNDLE.id());
     assertThat(together.payload().toUtf8()).contains("command 1", "command 2", "command 3");
     reply(1, results("result 1", "result 2", "result 3"));
     for (int i = 1; i < 4; i++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -203,11 +204,11 @@ class OrderedReadsTest {
   }
 
   private Bytes evaluate(Query query) {
-    if (query.family() == BundleCodec.FAMILY) {
+    if (query.family() == Family.BUNDLE.id()) {
       return BundleCodec.results(
           BundleCodec.queries(query.payload()).stream().map(this::evaluate).toList());
     }
-    if (query.family() == StampQuery.FAMILY) {
+    if (query.family() == Family.STAMP.id()) {
       assertThat(hasStamps).isTrue();
       return StampQuery.evaluate(query.payload(), revision(), key -> stamps.getOrDefault(key, 0));
     }
@@ -237,7 +238,7 @@ class OrderedReadsTest {
 
     @Override
     public Optional<ReplicationException> refusal(Query query) {
-      return query.family() == StampQuery.FAMILY && !hasStamps
+      return query.family() == Family.STAMP.id() && !hasStamps
           ? Optional.of(new LevelTooLowException("level 7"))
           : Optional.empty();
     }

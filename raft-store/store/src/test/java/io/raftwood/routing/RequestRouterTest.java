@@ -10,12 +10,12 @@ import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
@@ -133,7 +133,9 @@ class RequestRouterTest {
     RequestOptions options = options(ReadConsistency.LINEARIZABLE, PATIENCE);
     assertThat(router.execute(() -> Optional.of(FakeGroup.NAME), transaction, options).join())
         .isEqualTo(new Replicated<>(new TransactionResult.Done(0, List.of()), 7, false));
-    assertThat(replica.proposed).extracting(Command::family).containsExactly(Transaction.FAMILY);
+    assertThat(replica.proposed)
+        .extracting(Command::family)
+        .containsExactly(Family.TRANSACTION.id());
   }
 
   @Test
@@ -380,7 +382,7 @@ class RequestRouterTest {
                 Deadline.after(PATIENCE),
                 Optional.empty(),
                 tasks::add);
-        reads.add(router.read(0, new Query(BundleCodec.FAMILY, QUERY.payload()), options));
+        reads.add(router.read(0, new Query(Family.BUNDLE.id(), QUERY.payload()), options));
         sent.complete(reply);
       }
       tasks.forEach(Runnable::run);

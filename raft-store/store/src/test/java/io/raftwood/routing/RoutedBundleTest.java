@@ -8,6 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -60,7 +61,7 @@ class RoutedBundleTest {
     assertThat(replica.proposed).isEmpty();
     bundle.send();
     assertThat(replica.proposed).hasSize(1);
-    assertThat(replica.proposed.get(0).family()).isEqualTo(BundleCodec.FAMILY);
+    assertThat(replica.proposed.get(0).family()).isEqualTo(Family.BUNDLE.id());
     assertThat(replies.get(0).join()).isEqualTo(new Replicated<>(Bytes.of(1), 7, false));
     assertThat(replies.get(1).join()).isEqualTo(new Replicated<>(Bytes.of(2), 7, false));
   }

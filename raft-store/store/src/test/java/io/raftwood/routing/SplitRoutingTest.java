@@ -8,6 +8,7 @@ import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -236,7 +237,7 @@ class SplitRoutingTest {
   }
 
   private Bytes apply(String group, Command command) {
-    if (command.family() == BundleCodec.FAMILY) {
+    if (command.family() == Family.BUNDLE.id()) {
       return BundleCodec.results(
           BundleCodec.commands(command.payload()).stream()
               .map(part -> apply(group, part))

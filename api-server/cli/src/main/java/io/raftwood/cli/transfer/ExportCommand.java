@@ -14,9 +14,8 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.transfer.item.ItemLines;
-import io.raftwood.kv.KvCommand;
+import io.raftwood.raft.Family;
 import io.raftwood.redis.rdb.RdbVersion;
-import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,8 +53,8 @@ import picocli.CommandLine.Spec;
           + " FILE.progress: run it again to resume, from a newer snapshot. An RDB export starts over."
     })
 public final class ExportCommand implements Callable<Integer> {
-  private static final int RECORDS = KvCommand.FAMILY;
-  private static final int TREES = TreeMachine.FAMILY;
+  private static final int RECORDS = Family.KV.id();
+  private static final int TREES = Family.TREE.id();
   private static final String MIXED =
       "raftwood: warning: resuming from a newer snapshot, so the lines are not all of one moment";
 

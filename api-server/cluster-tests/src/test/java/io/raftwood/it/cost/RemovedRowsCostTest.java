@@ -16,6 +16,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.entry.EntryCodec;
@@ -220,16 +221,16 @@ class RemovedRowsCostTest {
             new TreeQuery.Range(tree, key.apply(0), key.apply(REMOVED + 2), 2, true))) {
       compare(
           query.getClass().getSimpleName(),
-          group -> group.ask(new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query))));
+          group -> group.ask(new Query(Family.TREE.id(), TreeQueryCodec.encode(query))));
     }
   }
 
   private static Command command(TreeCommand command) {
-    return Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command));
+    return Command.of(Family.TREE.id(), TreeCommandCodec.encode(command));
   }
 
   private static Command command(KvCommand command) {
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(command));
   }
 
   private static KvQuery range(RecordKind kind, Bytes table, boolean reverse) {

@@ -10,6 +10,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.storage.Keyspace;
@@ -140,12 +141,12 @@ class RowBudgetsTest {
                   RecordId.scored(Bytes.utf8("z"), name), KvCommand.ScoreChange.ADD, 1, 0, 0));
       case "/insert" -> {
         TreeCommand insert = new TreeCommand.Insert(TREE, name, VALUE, Optional.of(Fanout.DEFAULT));
-        Bytes result = group.apply(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(insert)));
+        Bytes result = group.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(insert)));
         assertThat(TreeResultCodec.decode(result)).isInstanceOf(TreeResult.Inserted.class);
       }
       case "/seek" ->
           group.ask(
-              new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(new TreeQuery.Seek(TREE, name))));
+              new Query(Family.TREE.id(), TreeQueryCodec.encode(new TreeQuery.Seek(TREE, name))));
       default -> assertThat(group.call(words)).as(request).isNotInstanceOf(RedisReply.Error.class);
     }
   }

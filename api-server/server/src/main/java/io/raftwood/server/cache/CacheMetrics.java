@@ -4,7 +4,6 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
@@ -14,6 +13,7 @@ import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
@@ -28,7 +28,7 @@ import java.util.function.ToLongFunction;
 /** Metrics of the cache's replicas on this node, sampled at the scrape. */
 public final class CacheMetrics {
   private static final Query FIGURES =
-      new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(new CacheQuery.Stats()));
+      new Query(Family.CACHE.id(), CacheQueryCodec.encode(new CacheQuery.Stats()));
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final ReplicaHost replicas;

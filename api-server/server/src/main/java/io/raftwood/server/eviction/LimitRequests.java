@@ -9,6 +9,7 @@ import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
@@ -84,7 +85,7 @@ public record LimitRequests(
   private CompletableFuture<Boolean> isRedisAlone(RequestOptions options) {
     Query flush =
         new Query(
-            FlushCommand.FAMILY,
+            Family.FLUSH.id(),
             FlushCommand.LAYOUT.encode(new FlushCommand(DatabaseSet.of(0), true)));
     CompletableFuture<Boolean> alone = CompletableFuture.completedFuture(true);
     for (EvictionHost.Group group : node.groups()) {

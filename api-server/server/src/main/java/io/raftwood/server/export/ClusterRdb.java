@@ -3,15 +3,14 @@ package io.raftwood.server.export;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
 import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.command.SyncReply;
-import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -90,13 +89,13 @@ public record ClusterRdb(
       Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
       while (cursor.isPresent() && !writer.needsNewerVersion()) {
         requireDiskSpace();
-        ArchivePage page = views.page(group, KvCommand.FAMILY, cursor.get());
+        ArchivePage page = views.page(group, Family.KV.id(), cursor.get());
         page.items().forEach(item -> writer.add(item, group.view().clockMillis()));
         cursor = page.next();
         afterPage.run();
       }
       trees |=
-          views.page(group, TreeMachine.FAMILY, Bytes.EMPTY).items().stream()
+          views.page(group, Family.TREE.id(), Bytes.EMPTY).items().stream()
               .anyMatch(TreeItem::isTree);
     }
     return writer.finish(trees);

@@ -1,10 +1,10 @@
 package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -52,7 +52,7 @@ record LevelRules(
    */
   @Override
   public boolean resends(Command command, Bytes result) {
-    return command.family() == CacheCommand.FAMILY && result.equals(CacheResultCodec.CROWDED);
+    return command.family() == Family.CACHE.id() && result.equals(CacheResultCodec.CROWDED);
   }
 
   private Optional<ReplicationException> refusal(

@@ -1,14 +1,10 @@
 package io.raftwood.server.route;
 
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQueryCodec;
-import io.raftwood.kv.machine.SweepMachine;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.DatabaseCodec;
-import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreeQueryCodec;
 import java.util.List;
 
@@ -18,12 +14,12 @@ public final class QueryCost {
 
   /** Whether {@code query} may take milliseconds or more. */
   public static boolean isLong(Query query) {
-    return query.family() == KvCommand.FAMILY && KvQueryCodec.isLong(query.payload())
-        || query.family() == SweepMachine.FAMILY
-        || query.family() == Transaction.FAMILY
+    return query.family() == Family.KV.id() && KvQueryCodec.isLong(query.payload())
+        || query.family() == Family.SWEEP.id()
+        || query.family() == Family.TRANSACTION.id()
             && TransactionCodec.isLong(query.payload(), QueryCost::areLong)
-        || query.family() == RedisCommand.FAMILY && DatabaseCodec.isLong(query.payload())
-        || query.family() == TreeMachine.FAMILY && TreeQueryCodec.isLong(query.payload());
+        || query.family() == Family.REDIS.id() && DatabaseCodec.isLong(query.payload())
+        || query.family() == Family.TREE.id() && TreeQueryCodec.isLong(query.payload());
   }
 
   private static boolean areLong(List<Query> queries) {
@@ -32,7 +28,7 @@ public final class QueryCost {
   }
 
   private static boolean readsMoreThanItReplies(Query query) {
-    return query.family() == RedisCommand.FAMILY
+    return query.family() == Family.REDIS.id()
         && DatabaseCodec.readsMoreThanItReplies(query.payload());
   }
 }

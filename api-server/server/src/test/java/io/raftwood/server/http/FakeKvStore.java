@@ -15,6 +15,7 @@ import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -135,7 +136,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   @Override
   public synchronized CompletableFuture<Moment> queryMoment(Query query) {
     QueryContext context = new QueryContext(tablet, clockMillis, FeatureLevel.NEWEST);
-    Machine machine = query.family() == KvCommand.FAMILY ? MACHINE : new TreeMachine();
+    Machine machine = query.family() == Family.KV.id() ? MACHINE : new TreeMachine();
     return CompletableFuture.completedFuture(
         new Moment(machine.query(context, query.payload()), index, 0));
   }

@@ -7,6 +7,7 @@ import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
@@ -23,7 +24,6 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.machine.RedisMachine;
@@ -61,7 +61,7 @@ final class OneReplica implements GroupClient, Transactions {
 
   /** Carries out a command of Redis. */
   void redis(RedisWrite write) {
-    apply(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)));
+    apply(Command.of(Family.REDIS.id(), RedisWriteCodec.encode(write)));
   }
 
   /** {@code stores} with records, trees and transactions here. */
@@ -109,7 +109,7 @@ final class OneReplica implements GroupClient, Transactions {
   public CompletableFuture<Replicated<TransactionResult>> execute(
       Supplier<Optional<String>> owner, Transaction transaction, RequestOptions options) {
     Bytes payload = TransactionCodec.encode(transaction);
-    return apply(new Command(Transaction.FAMILY, options.idempotencyKey(), payload))
+    return apply(new Command(Family.TRANSACTION.id(), options.idempotencyKey(), payload))
         .thenApply(
             done ->
                 new Replicated<>(

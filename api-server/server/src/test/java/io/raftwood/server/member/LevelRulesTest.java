@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -21,9 +22,9 @@ import org.junit.jupiter.api.Test;
 /** What a node says to requests that need feature level 4. */
 class LevelRulesTest {
   private static final Command WRITE =
-      Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode((RedisWrite) read("SADD", "s", "m")));
+      Command.of(Family.REDIS.id(), RedisWriteCodec.encode((RedisWrite) read("SADD", "s", "m")));
   private static final Query READ =
-      new Query(RedisCommand.FAMILY, RedisReadCodec.encode((RedisRead) read("SCARD", "s")));
+      new Query(Family.REDIS.id(), RedisReadCodec.encode((RedisRead) read("SCARD", "s")));
 
   @Test
   void aLevelThatIsNotReadAgainYetIsNoReasonToGiveUp() {

@@ -9,6 +9,7 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -117,7 +118,7 @@ class ArchiveBudgetTest {
   }
 
   private static void commit(JRaftGroup group, KvCommand command) {
-    Command encoded = Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
+    Command encoded = Command.of(Family.KV.id(), KvCommandCodec.encode(command));
     group.propose(encoded, Deadline.after(InProcessCluster.PATIENCE)).join();
   }
 }

@@ -6,6 +6,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.raft.Crossings;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -15,7 +16,6 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.server.http.TestServer;
@@ -139,7 +139,7 @@ class MixedPipelineTest {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
               RoutingKey key, int family, Bytes command, RequestOptions options) {
-            return family == RedisCommand.FAMILY
+            return family == Family.REDIS.id()
                 ? data.write(key, family, command, options)
                 : CompletableFuture.failedFuture(failure);
           }

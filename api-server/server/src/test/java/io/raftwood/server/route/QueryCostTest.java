@@ -3,12 +3,12 @@ package io.raftwood.server.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.ObjectRead;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
@@ -34,7 +34,7 @@ class QueryCostTest {
 
   @Test
   void theDatabaseMakesNoDifference() {
-    Bytes range = DatabaseCodec.wrap(1, RedisCommand.FAMILY, RedisReadCodec.encode(RANGE));
+    Bytes range = DatabaseCodec.wrap(1, Family.REDIS.id(), RedisReadCodec.encode(RANGE));
     assertThat(isLong(Stream.of(range, range))).isTrue();
     assertThat(isLong(Stream.of(range))).isFalse();
   }
@@ -44,8 +44,8 @@ class QueryCostTest {
   }
 
   private static boolean isLong(Stream<Bytes> reads) {
-    List<Step> steps = reads.map(read -> new Step(false, RedisCommand.FAMILY, read)).toList();
+    List<Step> steps = reads.map(read -> new Step(false, Family.REDIS.id(), read)).toList();
     Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), steps));
-    return QueryCost.isLong(new Query(Transaction.FAMILY, payload));
+    return QueryCost.isLong(new Query(Family.TRANSACTION.id(), payload));
   }
 }

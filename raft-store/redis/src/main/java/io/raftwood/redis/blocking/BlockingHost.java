@@ -7,6 +7,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
@@ -15,7 +16,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.Invocation;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
@@ -129,10 +129,7 @@ public record BlockingHost(
             executor);
     return client
         .write(
-            slot,
-            RedisCommand.FAMILY,
-            InvocationCodec.encode(command),
-            options.plannedAt(slotEpoch))
+            slot, Family.REDIS.id(), InvocationCodec.encode(command), options.plannedAt(slotEpoch))
         .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(new RedisReply.Number(1)));
   }
 
@@ -162,7 +159,7 @@ public record BlockingHost(
       RaftGroup replica, Invocation query, Executor executor) {
     return replica
         .query(
-            new Query(RedisCommand.FAMILY, InvocationCodec.encode(query))
+            new Query(Family.REDIS.id(), InvocationCodec.encode(query))
                 .routedBy(replica.ownership().epoch()),
             ReadConsistency.LOCAL,
             Deadline.after(MESSAGE_TIMEOUT),

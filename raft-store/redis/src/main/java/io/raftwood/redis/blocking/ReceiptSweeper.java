@@ -4,10 +4,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import java.time.Duration;
@@ -95,7 +95,7 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
   private void reclaim(KvGroups.Group group, ReceiptOwner owner, boolean ended) {
     Invocation reclaim =
         InternalCommand.RECLAIM.with(new InternalCommand.Reclaim(owner, putsBack, ended), 0);
-    Command command = Command.of(RedisCommand.FAMILY, InvocationCodec.encode(reclaim));
+    Command command = Command.of(Family.REDIS.id(), InvocationCodec.encode(reclaim));
     var unused =
         host.led(group.name())
             .map(

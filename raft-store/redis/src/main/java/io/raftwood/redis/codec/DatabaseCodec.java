@@ -1,10 +1,9 @@
 package io.raftwood.redis.codec;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQueryCodec;
-import io.raftwood.redis.RedisCommand;
+import io.raftwood.raft.Family;
 import java.util.Optional;
 
 /**
@@ -61,7 +60,7 @@ public final class DatabaseCodec {
     return unwrap(query)
         .map(
             inner ->
-                inner.family() == KvCommand.FAMILY
+                inner.family() == Family.KV.id()
                     ? KvQueryCodec.isLong(inner.payload())
                     : RedisReadCodec.isLong(inner.payload()))
         .orElseGet(() -> query.equals(SIZES) || RedisReadCodec.isLong(query));
@@ -72,13 +71,13 @@ public final class DatabaseCodec {
     return unwrap(query)
         .map(
             inner ->
-                inner.family() == RedisCommand.FAMILY
+                inner.family() == Family.REDIS.id()
                     && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
         .orElseGet(() -> RedisReadCodec.readsMoreThanItReplies(query));
   }
 
   private static boolean isValid(int database, int family) {
-    boolean known = family == RedisCommand.FAMILY || family == KvCommand.FAMILY;
+    boolean known = family == Family.REDIS.id() || family == Family.KV.id();
     return known && database > 0 && database < KvLimits.DATABASES;
   }
 }

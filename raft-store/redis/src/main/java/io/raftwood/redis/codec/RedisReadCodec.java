@@ -8,6 +8,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.Feature;
+import io.raftwood.raft.Family;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
@@ -17,7 +18,7 @@ import io.raftwood.redis.RedisRead.Trait;
 import io.raftwood.redis.SortedSetRead;
 
 /**
- * Query payloads of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
+ * Query payloads of family {@link Family#REDIS}, format 1, byte by byte in {@code
  * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisReadCodec {

@@ -4,9 +4,9 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.FlushReport;
 import io.raftwood.redis.EncodedReplies;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Command and query results of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
+ * Command and query results of family {@link Family#REDIS}, format 1, byte by byte in {@code
  * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisReplyCodec {

@@ -15,9 +15,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Command payloads of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
+ * Command payloads of family {@link Family#REDIS}, format 1, byte by byte in {@code
  * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisWriteCodec {

@@ -7,6 +7,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
@@ -22,7 +23,7 @@ public final class FlushMachine implements Machine {
 
   @Override
   public int family() {
-    return FlushCommand.FAMILY;
+    return Family.FLUSH.id();
   }
 
   @Override

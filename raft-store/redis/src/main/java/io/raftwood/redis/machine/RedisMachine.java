@@ -10,6 +10,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
@@ -24,7 +25,6 @@ import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
@@ -96,7 +96,7 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public int family() {
-    return RedisCommand.FAMILY;
+    return Family.REDIS.id();
   }
 
   /**
@@ -184,8 +184,8 @@ public final class RedisMachine implements TransactionalMachine {
   /** A command without a database wrapper belongs to database 0. */
   private static Wrapped unwrap(Bytes command) {
     return DatabaseCodec.unwrap(command)
-        .filter(inner -> inner.family() == RedisCommand.FAMILY)
-        .orElseGet(() -> new Wrapped(0, RedisCommand.FAMILY, command));
+        .filter(inner -> inner.family() == Family.REDIS.id())
+        .orElseGet(() -> new Wrapped(0, Family.REDIS.id(), command));
   }
 
   private static CommandSpec spec(Invocation invocation, int level) {
@@ -418,7 +418,7 @@ public final class RedisMachine implements TransactionalMachine {
           ? Optional.empty()
           : Optional.of(new RecordState(revision.number(), Bytes.EMPTY));
     }
-    throw new CorruptEntryException("a condition of family " + RedisCommand.FAMILY);
+    throw new CorruptEntryException("a condition of family " + Family.REDIS.id());
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.raftwood.change.Message;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups.Group;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -105,10 +106,7 @@ final class Registration {
             ReadConsistency.LEASE, false, Deadline.after(ATTEMPT), Optional.empty(), node.timer());
     node.client()
         .write(
-            firstSlots.get(group),
-            SubscriptionCommand.FAMILY,
-            command,
-            options.plannedAt(slotEpoch))
+            firstSlots.get(group), Family.SUBSCRIPTION.id(), command, options.plannedAt(slotEpoch))
         .whenComplete(
             (done, failure) -> {
               Throwable cause = Futures.cause(failure);

@@ -10,8 +10,6 @@ import java.util.List;
  * internal message, which shows its node the place of the change among the group's messages.
  */
 public sealed interface SubscriptionCommand {
-  /** The family of these commands. */
-  int FAMILY = 8;
 
   /** The channel of the internal messages. Their payload is the command, without its counts. */
   Bytes NOTICES = Bytes.utf8("subscriptions");

@@ -5,6 +5,7 @@ import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.scan.StepLoop;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
@@ -132,7 +133,7 @@ final class ClusterFlush {
     return client
         .read(
             group.slots().from(),
-            new Query(FlushCommand.FAMILY, FlushCommand.LAYOUT.encode(command)),
+            new Query(Family.FLUSH.id(), FlushCommand.LAYOUT.encode(command)),
             options)
         .thenAccept(
             done -> {
@@ -154,7 +155,7 @@ final class ClusterFlush {
     return StepLoop.run(
         () ->
             client
-                .write(group.slots().from(), FlushCommand.FAMILY, payload, options)
+                .write(group.slots().from(), Family.FLUSH.id(), payload, options)
                 .thenApply(done -> goesOn(group, Result.LAYOUT.decode(done.value()))));
   }
 

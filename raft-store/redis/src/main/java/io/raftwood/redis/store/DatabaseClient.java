@@ -1,19 +1,18 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.DatabaseCodec;
 import java.util.List;
 import java.util.OptionalInt;
@@ -29,7 +28,7 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
     return database == 0
         ? client.write(key, family, command, options)
         : client.write(
-            key, RedisCommand.FAMILY, DatabaseCodec.wrap(database, family, command), options);
+            key, Family.REDIS.id(), DatabaseCodec.wrap(database, family, command), options);
   }
 
   @Override
@@ -39,7 +38,7 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
       return client.read(key, query, options);
     }
     Bytes wrapped = DatabaseCodec.wrap(database, query.family(), query.payload());
-    return client.read(key, new Query(RedisCommand.FAMILY, wrapped), options);
+    return client.read(key, new Query(Family.REDIS.id(), wrapped), options);
   }
 
   /** A pinned database depends on no other group, unless its pin is about to change. */
@@ -76,7 +75,7 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
     Group named =
         all.groups().stream().filter(one -> one.name().equals(group)).findFirst().orElseThrow();
     return read(
-            named.slots().from(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
+            named.slots().from(), new Query(Family.KV.id(), KvQueryCodec.encode(query)), options)
         .thenApply(
             done ->
                 new Replicated<>(

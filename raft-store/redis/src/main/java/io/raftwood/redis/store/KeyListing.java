@@ -5,6 +5,7 @@ import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -15,7 +16,6 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.ObjectRead;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
@@ -53,7 +53,7 @@ record KeyListing(
   }
 
   private CompletableFuture<Replicated<RedisReply>> sizes(RequestOptions planned) {
-    Query query = new Query(RedisCommand.FAMILY, DatabaseCodec.SIZES);
+    Query query = new Query(Family.REDIS.id(), DatabaseCodec.SIZES);
     return groups.groups().stream()
         .map(
             group ->
@@ -156,7 +156,7 @@ record KeyListing(
     Bytes query =
         RedisReadCodec.encode(new ObjectRead.PickName(ThreadLocalRandom.current().nextLong()));
     return client
-        .read(order.get(0).slots().from(), new Query(RedisCommand.FAMILY, query), planned)
+        .read(order.get(0).slots().from(), new Query(Family.REDIS.id(), query), planned)
         .thenComposeAsync(
             done -> {
               RedisReply key = RedisReplyCodec.decode(done.value());

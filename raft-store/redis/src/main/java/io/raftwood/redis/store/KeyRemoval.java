@@ -8,6 +8,7 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.scan.Shard;
 import io.raftwood.kv.scan.StepLoop;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
@@ -15,7 +16,6 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.LimitErrors;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
@@ -99,7 +99,7 @@ final class KeyRemoval {
   private CompletableFuture<Boolean> voidReceipts(KvGroups.Group each, Bytes flush) {
     return database
         .client()
-        .write(each.slots().from(), RedisCommand.FAMILY, flush, options)
+        .write(each.slots().from(), Family.REDIS.id(), flush, options)
         .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(RedisErrors.CROWDED))
         .exceptionallyCompose(
             failure ->
@@ -147,7 +147,7 @@ final class KeyRemoval {
     }
     Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names, flush));
     return database
-        .write(group.slots().from(), RedisCommand.FAMILY, delete, options)
+        .write(group.slots().from(), Family.REDIS.id(), delete, options)
         .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())))
         .exceptionallyCompose(this::againAsDelete);
   }

@@ -2,6 +2,7 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -9,7 +10,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.transaction.Transaction;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -21,7 +21,7 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
-    boolean plain = family != Transaction.FAMILY;
+    boolean plain = family != Family.TRANSACTION.id();
     if (options.idempotencyKey().isPresent() || plain && options.bundle().isPresent()) {
       return client.write(key, family, command, options);
     }

@@ -8,6 +8,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.scan.MergedPage;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.kv.scan.Shard;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -16,7 +17,6 @@ import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.ObjectRead;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -145,7 +145,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
   private static CompletableFuture<Replicated<RedisReply>> ask(
       GroupClient client, int slot, ObjectRead query, RequestOptions options, RedisReply none) {
     return client
-        .read(slot, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), options)
+        .read(slot, new Query(Family.REDIS.id(), RedisReadCodec.encode(query)), options)
         .handle(
             (reply, failure) -> {
               if (failure == null) {

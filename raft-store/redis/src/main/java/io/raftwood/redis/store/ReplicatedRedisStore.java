@@ -3,6 +3,7 @@ package io.raftwood.redis.store;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.CrowdedWrites;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -375,7 +376,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private CompletableFuture<Replicated<RedisReply>> read(
       RoutingKey key, Bytes query, RequestOptions options) {
     return client
-        .read(key, new Query(RedisCommand.FAMILY, query), options)
+        .read(key, new Query(Family.REDIS.id(), query), options)
         .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
   }
 
@@ -383,7 +384,7 @@ public final class ReplicatedRedisStore implements GroupStore {
       RoutingKey key, Step step, RedisCommand command, RequestOptions options) {
     if (!command.mayExceedPlainResult()) {
       return client
-          .write(key, RedisCommand.FAMILY, step.payload(), options)
+          .write(key, Family.REDIS.id(), step.payload(), options)
           .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
     }
     // A transaction allows a longer reply, and is undone if the reply exceeds that limit too.
@@ -406,8 +407,8 @@ public final class ReplicatedRedisStore implements GroupStore {
     Bytes payload = TransactionCodec.encode(steps);
     CompletableFuture<Replicated<Bytes>> result =
         steps.writes()
-            ? client.write(key, Transaction.FAMILY, payload, options)
-            : client.read(key, new Query(Transaction.FAMILY, payload), options);
+            ? client.write(key, Family.TRANSACTION.id(), payload, options)
+            : client.read(key, new Query(Family.TRANSACTION.id(), payload), options);
     return result.thenApply(
         done -> {
           TransactionResult decoded = TransactionCodec.result(done.value());

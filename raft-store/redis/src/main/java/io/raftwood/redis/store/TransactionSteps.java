@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.transaction.Expectation;
@@ -126,7 +127,7 @@ record TransactionSteps(StorePolicy policy) {
             OptionalLong.empty());
     return new Condition(
         true,
-        new Query(RedisCommand.FAMILY, payload(key.revision(), SlotRange.ALL, Route.FIRST_SLOT)),
+        new Query(Family.REDIS.id(), payload(key.revision(), SlotRange.ALL, Route.FIRST_SLOT)),
         same);
   }
 
@@ -136,13 +137,13 @@ record TransactionSteps(StorePolicy policy) {
   }
 
   private Step step(RedisCommand command, SlotRange slots, Route route) {
-    return new Step(command.writes(), RedisCommand.FAMILY, payload(command, slots, route));
+    return new Step(command.writes(), Family.REDIS.id(), payload(command, slots, route));
   }
 
   private Bytes payload(RedisCommand command, SlotRange slots, Route route) {
     if (command instanceof InDatabase wrapper) {
       return DatabaseCodec.wrap(
-          wrapper.database(), RedisCommand.FAMILY, payload(wrapper.command(), slots, route));
+          wrapper.database(), Family.REDIS.id(), payload(wrapper.command(), slots, route));
     }
     if (command instanceof GenericCommand generic) {
       long seed = ThreadLocalRandom.current().nextLong();

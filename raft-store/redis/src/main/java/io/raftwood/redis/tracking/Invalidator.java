@@ -8,12 +8,12 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -37,7 +37,7 @@ public final class Invalidator {
   /** Up to this lag, the events of the purge invalidate expired keys soon enough. */
   private static final long PURGE_LAG_MILLIS_MAX = 2000;
 
-  private static final Query PURGE_LAGS = new Query(RedisCommand.FAMILY, DatabaseCodec.PURGE_LAGS);
+  private static final Query PURGE_LAGS = new Query(Family.REDIS.id(), DatabaseCodec.PURGE_LAGS);
 
   private final TrackingTable table;
   private final EventFeed events;

@@ -23,6 +23,7 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -82,7 +83,7 @@ class QueryReadsTest {
             new KvQuery.CountRange(RecordKind.KEY, Bytes.EMPTY, names),
             new KvQuery.ListTable(RecordKind.HASH_FIELD, TABLE, SlotRange.ALL, 0, 9, true),
             new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, Optional.empty(), 9, true))
-        .forEach(q -> all.put(q.toString(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(q))));
+        .forEach(q -> all.put(q.toString(), new Query(Family.KV.id(), KvQueryCodec.encode(q))));
     Stream.of(
             "get p:a",
             "pttl p:a",
@@ -101,7 +102,7 @@ class QueryReadsTest {
     all.put(
         "transaction",
         new Query(
-            Transaction.FAMILY, TransactionCodec.encode(Transaction.large(List.of(), steps))));
+            Family.TRANSACTION.id(), TransactionCodec.encode(Transaction.large(List.of(), steps))));
     return all;
   }
 
@@ -229,7 +230,7 @@ class QueryReadsTest {
             write("set p:z " + clock + " ex " + LIFE_SECONDS),
             write("hset h a " + clock + " z " + clock),
             write("expire h " + LIFE_SECONDS),
-            Command.of(KvCommand.FAMILY, KvCommandCodec.encode(field)),
+            Command.of(Family.KV.id(), KvCommandCodec.encode(field)),
             cache(new CacheCommand.Put(CacheId.key(A), value, LIFE_SECONDS))));
   }
 
@@ -238,18 +239,18 @@ class QueryReadsTest {
   }
 
   private static Command write(String call) {
-    return Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode((RedisWrite) parse(call)));
+    return Command.of(Family.REDIS.id(), RedisWriteCodec.encode((RedisWrite) parse(call)));
   }
 
   private static Query read(String call) {
-    return new Query(RedisCommand.FAMILY, RedisReadCodec.encode((RedisRead) parse(call)));
+    return new Query(Family.REDIS.id(), RedisReadCodec.encode((RedisRead) parse(call)));
   }
 
   private static Command cache(CacheCommand command) {
-    return Command.of(CacheCommand.FAMILY, CacheCommandCodec.encode(command));
+    return Command.of(Family.CACHE.id(), CacheCommandCodec.encode(command));
   }
 
   private static Query cache(CacheQuery query) {
-    return new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(query));
+    return new Query(Family.CACHE.id(), CacheQueryCodec.encode(query));
   }
 }

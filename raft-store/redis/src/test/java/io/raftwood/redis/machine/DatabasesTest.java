@@ -22,6 +22,7 @@ import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -102,9 +103,8 @@ class DatabasesTest {
   void theFormatsAreFixed() {
     Bytes persist = RedisWriteCodec.encode(new RedisWrite.Persist(Bytes.utf8("k")));
     Bytes get = RedisReadCodec.encode(new RedisRead.Get(Bytes.utf8("k")));
-    assertThat(DatabaseCodec.wrap(3, RedisCommand.FAMILY, persist))
-        .isEqualTo(GOLDEN.get("command"));
-    assertThat(DatabaseCodec.wrap(3, RedisCommand.FAMILY, get)).isEqualTo(GOLDEN.get("query"));
+    assertThat(DatabaseCodec.wrap(3, Family.REDIS.id(), persist)).isEqualTo(GOLDEN.get("command"));
+    assertThat(DatabaseCodec.wrap(3, Family.REDIS.id(), get)).isEqualTo(GOLDEN.get("query"));
     assertThat(DatabaseCodec.SIZES).isEqualTo(GOLDEN.get("sizes"));
 
     call(0, "del k");
@@ -124,7 +124,7 @@ class DatabasesTest {
     assertThat(ARCHIVE.level(GOLDEN.get("item"))).isEqualTo(6);
     for (String call : List.of("del k", "set k v")) {
       Bytes plain = RedisWriteCodec.encode((RedisWrite) parse(0, call));
-      assertThat(machine.adds(DatabaseCodec.wrap(3, RedisCommand.FAMILY, plain)))
+      assertThat(machine.adds(DatabaseCodec.wrap(3, Family.REDIS.id(), plain)))
           .isEqualTo(call.startsWith("set"));
     }
   }

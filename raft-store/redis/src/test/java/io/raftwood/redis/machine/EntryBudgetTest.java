@@ -7,6 +7,7 @@ import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.BundleCodec;
@@ -17,7 +18,6 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
@@ -67,7 +67,7 @@ class EntryBudgetTest {
   private List<RedisReply> apply(List<RedisWrite> commands) {
     List<Command> bundle =
         commands.stream()
-            .map(one -> Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(one)))
+            .map(one -> Command.of(Family.REDIS.id(), RedisWriteCodec.encode(one)))
             .toList();
     return BundleCodec.parts(apply(BundleCodec.ofCommands(bundle)), bundle.size()).stream()
         .map(RedisReplyCodec::decode)
@@ -133,12 +133,12 @@ class EntryBudgetTest {
       Transaction alone =
           new Transaction(
               List.of(),
-              List.of(new Transaction.Step(true, RedisCommand.FAMILY, removal)),
+              List.of(new Transaction.Step(true, Family.REDIS.id(), removal)),
               List.of());
-      commands.add(Command.of(Transaction.FAMILY, TransactionCodec.encode(alone)));
+      commands.add(Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(alone)));
     }
     apply(values);
-    commands.add(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(SHORT)));
+    commands.add(Command.of(Family.REDIS.id(), RedisWriteCodec.encode(SHORT)));
     List<Bytes> results =
         BundleCodec.parts(apply(BundleCodec.ofCommands(commands)), commands.size());
     assertThat(TransactionCodec.result(results.get(count - 1)))

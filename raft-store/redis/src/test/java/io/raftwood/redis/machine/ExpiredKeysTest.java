@@ -11,6 +11,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.redis.RedisReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class ExpiredKeysTest {
   void onePurgeServesAllDatabasesAndTellsABacklog() {
     InMemoryRedis redis = expiredInEachDatabase(FeatureLevel.NEWEST);
     Command purge =
-        Command.of(KvCommand.FAMILY, KvCommandCodec.encode(new KvCommand.PurgeExpired(10)));
+        Command.of(Family.KV.id(), KvCommandCodec.encode(new KvCommand.PurgeExpired(10)));
     assertThat(new ExpiryPurger().purgedOfBacklog(redis.apply(purge))).isEqualTo(10);
     assertThat(new ExpiryPurger().purgedOfBacklog(redis.apply(purge))).isZero();
     assertThat(redis.expiredKeys()).isEqualTo(KvLimits.DATABASES);

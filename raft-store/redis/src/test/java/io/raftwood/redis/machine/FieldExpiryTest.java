@@ -16,6 +16,7 @@ import io.raftwood.kv.object.Expiries;
 import io.raftwood.kv.object.ObjectRow;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.LevelGate;
@@ -23,7 +24,6 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.ObjectRead;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -252,8 +252,8 @@ class FieldExpiryTest {
                   .invocation());
       Optional<LevelTooLowException> refusal =
           spec.form().writes()
-              ? gate.refusal(Command.of(RedisCommand.FAMILY, payload), 6)
-              : gate.refusal(new Query(RedisCommand.FAMILY, payload), 6);
+              ? gate.refusal(Command.of(Family.REDIS.id(), payload), 6)
+              : gate.refusal(new Query(Family.REDIS.id(), payload), 6);
       assertThat(refusal.orElseThrow()).hasMessageStartingWith("needs feature level 7");
     }
   }

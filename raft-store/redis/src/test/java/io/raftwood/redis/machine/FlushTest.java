@@ -18,6 +18,7 @@ import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.SlotRange;
@@ -86,7 +87,7 @@ class FlushTest {
 
   private static Command flush(int database) {
     return Command.of(
-        FlushCommand.FAMILY,
+        Family.FLUSH.id(),
         FlushCommand.LAYOUT.encode(new FlushCommand(DatabaseSet.of(database), false)));
   }
 
@@ -153,7 +154,7 @@ class FlushTest {
     Function<String, Command> write =
         call ->
             Command.of(
-                RedisCommand.FAMILY,
+                Family.REDIS.id(),
                 RedisWriteCodec.encode((RedisWrite) CommandTable.parse(words(call)).orElseThrow()));
 
     redis.applyAll(List.of(write.apply("sadd early m"), flush(0), write.apply("sadd e late")));
@@ -190,7 +191,7 @@ class FlushTest {
     fill(3, false);
     Command keyed =
         new Command(
-            FlushCommand.FAMILY,
+            Family.FLUSH.id(),
             new RetryKeys(() -> FeatureLevel.NEWEST)
                 .lend(1, CompletableFuture::completedFuture)
                 .join(),
@@ -244,7 +245,7 @@ class FlushTest {
     redis.apply(new KvCommand.Put(RecordId.key(Bytes.utf8("http")), Bytes.of(1), 0, 0));
     assertThat(call(byDefault, flush)).isEqualTo(RedisErrors.flushRefusal(0));
     Bytes unasked = FlushCommand.LAYOUT.encode(new FlushCommand(DatabaseSet.of(0), true));
-    assertThat(Result.LAYOUT.decode(redis.apply(Command.of(FlushCommand.FAMILY, unasked))).status())
+    assertThat(Result.LAYOUT.decode(redis.apply(Command.of(Family.FLUSH.id(), unasked))).status())
         .isEqualTo(Status.SHARED);
     assertThat(size(0)).isEqualTo(2);
     assertThat(call(redis, flush)).isEqualTo(RedisReply.OK);
@@ -270,7 +271,7 @@ class FlushTest {
     fill(0, false);
     listen();
     FlushCommand share = new FlushCommand(DatabaseSet.of(0), true).shared(6, allKeys, 16);
-    redis.apply(Command.of(FlushCommand.FAMILY, FlushCommand.LAYOUT.encode(share)));
+    redis.apply(Command.of(Family.FLUSH.id(), FlushCommand.LAYOUT.encode(share)));
     assertThat(events).hasSize(reported);
     assertThat(size(0)).isZero();
   }

@@ -6,8 +6,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -60,7 +60,7 @@ class NamesUnderCommitsTest {
 
   private static void write(LocalReplica replica, String call) {
     RedisWrite command = (RedisWrite) RedisSyntax.read(arguments(call)).orElseThrow();
-    replica.apply(1, List.of(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(command))));
+    replica.apply(1, List.of(Command.of(Family.REDIS.id(), RedisWriteCodec.encode(command))));
   }
 
   private RedisReply ask(LocalReplica replica, String call) {
@@ -69,7 +69,7 @@ class NamesUnderCommitsTest {
       read = new RedisRead.IfShort(ofObjects);
     }
     return RedisReplyCodec.decode(
-        replica.ask(new Query(RedisCommand.FAMILY, RedisReadCodec.encode(read))));
+        replica.ask(new Query(Family.REDIS.id(), RedisReadCodec.encode(read))));
   }
 
   private static boolean isOfSomething(RedisReply reply) {

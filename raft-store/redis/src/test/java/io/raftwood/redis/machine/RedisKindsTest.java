@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.CommandKinds;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.transaction.Transaction;
@@ -12,7 +13,6 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.InvocationCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,9 +63,9 @@ class RedisKindsTest {
   }
 
   private long kind(Invocation call) {
-    var step = new Transaction.Step(true, RedisCommand.FAMILY, InvocationCodec.encode(call));
+    var step = new Transaction.Step(true, Family.REDIS.id(), InvocationCodec.encode(call));
     Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), List.of(step)));
-    return kinds.of(Command.of(Transaction.FAMILY, payload));
+    return kinds.of(Command.of(Family.TRANSACTION.id(), payload));
   }
 
   private long kind(int database, String call) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -26,10 +27,10 @@ class RedisLevelTest {
     RedisCommand command =
         RedisSyntax.read(Stream.of(call.split(" ")).map(Bytes::utf8).toList()).orElseThrow();
     if (command instanceof RedisWrite write) {
-      return gate.refusal(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)), level);
+      return gate.refusal(Command.of(Family.REDIS.id(), RedisWriteCodec.encode(write)), level);
     }
     Bytes query = RedisReadCodec.encode((RedisRead) command);
-    return gate.refusal(new Query(RedisCommand.FAMILY, query), level);
+    return gate.refusal(new Query(Family.REDIS.id(), query), level);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.RedisReply;
@@ -71,8 +72,8 @@ record SampleDatabases(InMemoryRedis redis) {
       call(4, "del hash stream");
       call(4, "set list another-type");
       Bytes id = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
-      Bytes put = new RestoreCommand.Put(id, rule, KvCommand.FAMILY, items, true).encode();
-      Bytes result = redis.apply(Command.of(RestoreCommand.FAMILY, put));
+      Bytes put = new RestoreCommand.Put(id, rule, Family.KV.id(), items, true).encode();
+      Bytes result = redis.apply(Command.of(Family.RESTORE.id(), put));
       assertThat(RestoreResult.decode(result).written()).isPositive();
     }
   }
@@ -93,7 +94,7 @@ record SampleDatabases(InMemoryRedis redis) {
 
   private FlushCommand.Status flush(int database, boolean ifRedisAlone, int eventsMax) {
     FlushCommand flush = new FlushCommand(DatabaseSet.of(database), ifRedisAlone, eventsMax);
-    Bytes result = redis.apply(Command.of(FlushCommand.FAMILY, FlushCommand.LAYOUT.encode(flush)));
+    Bytes result = redis.apply(Command.of(Family.FLUSH.id(), FlushCommand.LAYOUT.encode(flush)));
     return FlushCommand.Result.LAYOUT.decode(result).status();
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.StateHash;
@@ -220,9 +221,10 @@ class ScriptingTest {
 
   private static Command logged(String script) {
     Transaction.Step step =
-        new Transaction.Step(true, RedisCommand.FAMILY, payload(parse("eval", script, "0")));
+        new Transaction.Step(true, Family.REDIS.id(), payload(parse("eval", script, "0")));
     return Command.of(
-        Transaction.FAMILY, TransactionCodec.encode(Transaction.large(List.of(), List.of(step))));
+        Family.TRANSACTION.id(),
+        TransactionCodec.encode(Transaction.large(List.of(), List.of(step))));
   }
 
   private static Bytes payload(RedisCommand command) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -48,7 +48,7 @@ class SortedSetsUnderCommitsTest {
     List<Command> commands =
         Stream.of(calls)
             .map(call -> (RedisWrite) RedisSyntax.read(arguments(call)).orElseThrow())
-            .map(write -> Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)))
+            .map(write -> Command.of(Family.REDIS.id(), RedisWriteCodec.encode(write)))
             .toList();
     assertThat(replica.apply(CLOCK, commands))
         .map(RedisReplyCodec::decode)
@@ -59,7 +59,7 @@ class SortedSetsUnderCommitsTest {
     RedisRead.OfObjects query =
         (RedisRead.OfObjects) RedisSyntax.read(arguments(call)).orElseThrow();
     Bytes asked = RedisReadCodec.encode(query.isShort() ? query : new RedisRead.IfShort(query));
-    return RedisReplyCodec.decode(replica.ask(new Query(RedisCommand.FAMILY, asked)));
+    return RedisReplyCodec.decode(replica.ask(new Query(Family.REDIS.id(), asked)));
   }
 
   /** As a window that moves: the set has the same size after each commit. */

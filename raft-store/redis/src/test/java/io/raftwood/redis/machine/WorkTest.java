@@ -7,6 +7,7 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.LimitErrors;
@@ -258,7 +259,7 @@ class WorkTest {
   void theCommandsOfOneEntryShareALimit() {
     redis.call("set", "k", "a".repeat(16 << 20));
     Command reading =
-        Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode((RedisWrite) command("setnx k v")));
+        Command.of(Family.REDIS.id(), RedisWriteCodec.encode((RedisWrite) command("setnx k v")));
     Command bundle = BundleCodec.ofCommands(Collections.nCopies(40, reading));
 
     Bytes results =

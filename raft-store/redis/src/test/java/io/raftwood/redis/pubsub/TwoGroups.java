@@ -7,6 +7,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -52,7 +53,7 @@ final class TwoGroups implements GroupClient, KvGroups, AutoCloseable {
 
   void apply(int group, SubscriptionCommand command) {
     Bytes payload = SubscriptionCommand.LAYOUT.encode(command);
-    groups.get(group).write(0, SubscriptionCommand.FAMILY, payload, TestOptions.INLINE).join();
+    groups.get(group).write(0, Family.SUBSCRIPTION.id(), payload, TestOptions.INLINE).join();
   }
 
   @Override

@@ -7,10 +7,10 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.ObjectRead;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
@@ -174,7 +174,7 @@ class KeyWalksTest {
   void olderNodesAreNotAskedToPickInAnyDatabase() {
     Bytes pick = RedisReadCodec.encode(new ObjectRead.PickName(1));
     assertThat(
-            Stream.of(pick, DatabaseCodec.wrap(3, RedisCommand.FAMILY, pick))
+            Stream.of(pick, DatabaseCodec.wrap(3, Family.REDIS.id(), pick))
                 .map(new RedisMachine()::queryLevel))
         .containsOnly(8);
   }

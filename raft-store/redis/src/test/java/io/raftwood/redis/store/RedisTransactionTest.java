@@ -12,10 +12,10 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.LevelGate;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -270,8 +270,8 @@ class RedisTransactionTest {
               new TransactionSteps(StorePolicy.flushing(any -> false))
                   .together(calls, SlotRange.ALL));
       int before = Feature.LARGE_TRANSACTIONS.level() - 1;
-      assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();
-      assertThat(gate.refusal(new Query(Transaction.FAMILY, encoded), before)).isPresent();
+      assertThat(gate.refusal(Command.of(Family.TRANSACTION.id(), encoded), before)).isPresent();
+      assertThat(gate.refusal(new Query(Family.TRANSACTION.id(), encoded), before)).isPresent();
     }
   }
 
@@ -284,7 +284,7 @@ class RedisTransactionTest {
                 .together(writes, SlotRange.ALL));
     for (Bytes wrong : List.of(encoded, encoded.slice(0, 5), Bytes.of(9), Bytes.EMPTY)) {
       assertThatThrownBy(
-              () -> redis.read(0, new Query(Transaction.FAMILY, wrong), TestOptions.INLINE))
+              () -> redis.read(0, new Query(Family.TRANSACTION.id(), wrong), TestOptions.INLINE))
           .isInstanceOf(MalformedBytesException.class);
     }
   }

@@ -11,6 +11,7 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -19,7 +20,6 @@ import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
-import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -144,7 +144,7 @@ class ReplicatedRedisStoreTest {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
               RoutingKey key, int family, Bytes command, RequestOptions options) {
-            if (InvocationCodec.isInvocation(command) || family == FlushCommand.FAMILY) {
+            if (InvocationCodec.isInvocation(command) || family == Family.FLUSH.id()) {
               // It is about receipts or above the level, and deletes no key.
               return redis.write(key, family, command, options);
             }

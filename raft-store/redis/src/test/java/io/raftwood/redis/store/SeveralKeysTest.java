@@ -11,6 +11,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
@@ -18,7 +19,6 @@ import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -205,7 +205,7 @@ class SeveralKeysTest {
         tablet.newBatch(),
         2,
         1,
-        EntryCodec.encode(0, List.of(Command.of(Transaction.FAMILY, steps))));
+        EntryCodec.encode(0, List.of(Command.of(Family.TRANSACTION.id(), steps))));
     return IntStream.range(1, Slot.COUNT)
         .filter(cut -> !counted.across(cut).isEmpty())
         .boxed()

@@ -13,13 +13,13 @@ import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.DatabaseKey;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.InDatabase;
@@ -82,14 +82,14 @@ class InvalidatorTest {
   void restoresAndImportsInvalidate(RestoreRule rule) {
     Invalidator node = start(EventFeed.of(events), LIMIT);
     Bytes id = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
-    shards.apply(0, Command.of(RestoreCommand.FAMILY, new RestoreCommand.Begin(id).encode()));
+    shards.apply(0, Command.of(Family.RESTORE.id(), new RestoreCommand.Begin(id).encode()));
     shards.apply(0, new KernelCommand.Raise(1_000, 0).toCommand());
     Bytes value = Bytes.utf8("v");
     Bytes string = new RecordItem(RecordId.key(KEYS.get(0)), 1, 9, 0, value).encode();
     Bytes field = new ElementItem(ObjectType.HASH, KEYS.get(1), 7, 9, 0, value, value).encode();
     List<Bytes> items = List.of(string, new DatabaseItem(3, field).encode());
-    RestoreCommand put = new RestoreCommand.Put(id, rule, KvCommand.FAMILY, items);
-    shards.apply(0, Command.of(RestoreCommand.FAMILY, put.encode()));
+    RestoreCommand put = new RestoreCommand.Put(id, rule, Family.KV.id(), items);
+    shards.apply(0, Command.of(Family.RESTORE.id(), put.encode()));
     assertThat(awaitWrites(node).join()).isTrue();
     assertThat(table.poll(client)).isEqualTo(new TrackingTable.Invalidations(false, KEYS));
   }

@@ -5,6 +5,7 @@ import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
 import io.raftwood.cache.WritePosition;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
@@ -66,7 +67,7 @@ public final class CacheKeeper implements Housekeeper {
   }
 
   private static Optional<Command> command(CacheCommand command) {
-    return Optional.of(Command.of(CacheCommand.FAMILY, CacheCommandCodec.encode(command)));
+    return Optional.of(Command.of(Family.CACHE.id(), CacheCommandCodec.encode(command)));
   }
 
   private static boolean purgeDue(StorageView view, long clockMillis) {

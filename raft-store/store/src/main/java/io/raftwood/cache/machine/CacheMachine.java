@@ -8,6 +8,7 @@ import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
@@ -28,7 +29,7 @@ public final class CacheMachine implements Machine {
 
   @Override
   public int family() {
-    return CacheCommand.FAMILY;
+    return Family.CACHE.id();
   }
 
   @Override

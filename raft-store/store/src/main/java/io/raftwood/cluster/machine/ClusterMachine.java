@@ -12,6 +12,7 @@ import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
@@ -24,8 +25,6 @@ import java.util.Optional;
  * users.
  */
 public final class ClusterMachine implements Machine {
-  /** The family of cluster commands and queries. */
-  public static final int FAMILY = 3;
 
   private static final int QUERY_FORMAT = 1;
   private static final int WHOLE_MAP = 1;
@@ -33,17 +32,17 @@ public final class ClusterMachine implements Machine {
 
   /** The query for the whole map; {@link #decodeReply} reads its reply. */
   public static Query mapQuery() {
-    return new Query(FAMILY, Bytes.of(QUERY_FORMAT, WHOLE_MAP));
+    return new Query(Family.CLUSTER.id(), Bytes.of(QUERY_FORMAT, WHOLE_MAP));
   }
 
   /** The query for all users; {@link Users#decode} reads its reply. */
   public static Query usersQuery() {
-    return new Query(FAMILY, Bytes.of(QUERY_FORMAT, ALL_USERS));
+    return new Query(Family.CLUSTER.id(), Bytes.of(QUERY_FORMAT, ALL_USERS));
   }
 
   /** Wraps {@code command} for the meta group's log. */
   public static Command command(ClusterCommand command, Optional<Bytes> idempotencyKey) {
-    return new Command(FAMILY, idempotencyKey, ClusterCommandCodec.encode(command));
+    return new Command(Family.CLUSTER.id(), idempotencyKey, ClusterCommandCodec.encode(command));
   }
 
   /**
@@ -57,7 +56,7 @@ public final class ClusterMachine implements Machine {
 
   @Override
   public int family() {
-    return FAMILY;
+    return Family.CLUSTER.id();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.CutCounts.Kind;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MetaMachine;
@@ -27,13 +28,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Stores the {@link SplitGuard} in the meta group, with a row for each kind of request. */
 public final class GuardMachine extends MetaMachine<GuardMachine.Update> {
-  public static final int FAMILY = 10;
 
   /** The most kinds in one {@link #report}, which then has at most about 200 KiB. */
   public static final int REPORT_KINDS_MAX = 16;
 
   /** The only query; {@link #REPLY} reads its reply. */
-  public static final Query QUERY = new Query(FAMILY, Bytes.of(1));
+  public static final Query QUERY = new Query(Family.SPLIT_GUARD.id(), Bytes.of(1));
 
   public static final Layout<SplitGuard> REPLY =
       Layout.inFormat(
@@ -59,17 +59,17 @@ public final class GuardMachine extends MetaMachine<GuardMachine.Update> {
   record Update(int cleared, List<CutCounts> seen) {}
 
   public GuardMachine() {
-    super(FAMILY, Feature.SPLIT_GUARD, UPDATE);
+    super(Family.SPLIT_GUARD, Feature.SPLIT_GUARD, UPDATE);
   }
 
   /** The command that adds what a node has counted. */
   public static Command report(List<CutCounts> seen) {
-    return Command.of(FAMILY, UPDATE.encode(new Update(0, seen)));
+    return Command.of(Family.SPLIT_GUARD.id(), UPDATE.encode(new Update(0, seen)));
   }
 
   /** The command that forgets the requests which used one of {@code databases}, a bit for each. */
   public static Command clear(int databases) {
-    return Command.of(FAMILY, UPDATE.encode(new Update(databases, List.of())));
+    return Command.of(Family.SPLIT_GUARD.id(), UPDATE.encode(new Update(databases, List.of())));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MetaMachine;
@@ -19,10 +20,9 @@ import java.util.List;
 
 /** Stores the size limits of the Redis databases in one row of the meta group. */
 public final class LimitMachine extends MetaMachine<LimitMachine.Update> {
-  public static final int FAMILY = 13;
 
   /** The only query; {@link #LIMITS} reads its reply. */
-  public static final Query QUERY = new Query(FAMILY, Bytes.of(1));
+  public static final Query QUERY = new Query(Family.DATABASE_LIMIT.id(), Bytes.of(1));
 
   /** A limit for each database. */
   public static final Layout<List<DatabaseLimit>> LIMITS =
@@ -40,11 +40,11 @@ public final class LimitMachine extends MetaMachine<LimitMachine.Update> {
   record Update(int database, DatabaseLimit limit) {}
 
   public LimitMachine() {
-    super(FAMILY, Feature.DATABASE_LIMITS, UPDATE);
+    super(Family.DATABASE_LIMIT, Feature.DATABASE_LIMITS, UPDATE);
   }
 
   public static Command set(int database, DatabaseLimit limit) {
-    return Command.of(FAMILY, UPDATE.encode(new Update(database, limit)));
+    return Command.of(Family.DATABASE_LIMIT.id(), UPDATE.encode(new Update(database, limit)));
   }
 
   private static List<DatabaseLimit> read(StorageView meta) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.object.SizeSurvey;
 import io.raftwood.kv.row.Databases;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Query;
 import io.raftwood.storage.StorageView;
@@ -18,7 +19,7 @@ import java.util.List;
  */
 public record DatabaseSize(int database, long keys, long bytes) {
   /** Asks a group for the sizes of the databases of which it has keys. */
-  public static final Query QUERY = new Query(SweepMachine.FAMILY, Bytes.of(2));
+  public static final Query QUERY = new Query(Family.SWEEP.id(), Bytes.of(2));
 
   private static final Layout<DatabaseSize> ONE =
       f ->

@@ -5,6 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import java.util.List;
 
 /**
@@ -45,6 +46,6 @@ public record Eviction(int database, boolean evenIfShared, List<Victim> victims)
   }
 
   public Command toCommand() {
-    return Command.of(EvictionMachine.FAMILY, LAYOUT.encode(this));
+    return Command.of(Family.EVICTION.id(), LAYOUT.encode(this));
   }
 }

@@ -11,6 +11,7 @@ import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
@@ -19,11 +20,10 @@ import io.raftwood.raft.machine.QueryContext;
 
 /** Applies an {@link Eviction}. It knows no sizes, so no estimate decides an outcome. Stateless. */
 public final class EvictionMachine implements Machine {
-  public static final int FAMILY = 14;
 
   @Override
   public int family() {
-    return FAMILY;
+    return Family.EVICTION.id();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ForeignRows;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.KeyRange;
@@ -33,7 +34,7 @@ public final class ExpiryPurger implements Housekeeper {
   private static final Command ELEMENTS_PURGE = purge(ELEMENTS);
 
   private static Command purge(int limit) {
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(new KvCommand.PurgeExpired(limit)));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(new KvCommand.PurgeExpired(limit)));
   }
 
   /**

@@ -14,6 +14,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.QueryContext;
@@ -43,7 +44,7 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public int family() {
-    return KvCommand.FAMILY;
+    return Family.KV.id();
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
@@ -28,6 +27,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
@@ -54,7 +54,7 @@ public final class RecordArchive implements Archive {
 
   @Override
   public int family() {
-    return KvCommand.FAMILY;
+    return Family.KV.id();
   }
 
   @Override

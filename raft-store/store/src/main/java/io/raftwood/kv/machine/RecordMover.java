@@ -4,6 +4,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public final class RecordMover implements Housekeeper {
   private static final int ROWS = 1000;
 
   private static final Command MOVE =
-      Command.of(KvCommand.FAMILY, KvCommandCodec.encode(new KvCommand.MoveRecords(ROWS)));
+      Command.of(Family.KV.id(), KvCommandCodec.encode(new KvCommand.MoveRecords(ROWS)));
 
   /**
    * How far the move of a group's records is, from 0 to 1; empty if it is not in progress.

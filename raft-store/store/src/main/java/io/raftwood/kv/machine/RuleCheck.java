@@ -7,6 +7,7 @@ import io.raftwood.kv.object.PoppedKeys;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
@@ -77,7 +78,7 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
   }
 
   public Query toQuery() {
-    return new Query(SweepMachine.FAMILY, LAYOUT.encode(this));
+    return new Query(Family.SWEEP.id(), LAYOUT.encode(this));
   }
 
   /** A position is the number of a database, followed by the key of a row in it. */

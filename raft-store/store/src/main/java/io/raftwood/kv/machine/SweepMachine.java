@@ -11,6 +11,7 @@ import io.raftwood.kv.row.SweepRow.Phase;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
  * queries are {@link RuleCheck} and {@link DatabaseSize#QUERY}. Stateless.
  */
 public final class SweepMachine implements Machine {
-  /** The family of sweeps in log entries. */
-  public static final int FAMILY = 9;
 
   private static final int ROWS_MAX = 10_000;
   private static final Layout<Integer> COMMAND =
@@ -49,12 +48,12 @@ public final class SweepMachine implements Machine {
 
   /** The command that sweeps up to so many {@code rows}, 1..10,000. */
   public static Command command(int rows) {
-    return Command.of(FAMILY, COMMAND.encode(rows));
+    return Command.of(Family.SWEEP.id(), COMMAND.encode(rows));
   }
 
   @Override
   public int family() {
-    return FAMILY;
+    return Family.SWEEP.id();
   }
 
   @Override

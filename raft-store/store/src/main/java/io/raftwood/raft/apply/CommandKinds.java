@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
@@ -41,7 +42,7 @@ public final class CommandKinds {
 
   private long operation(Command command) {
     try {
-      return command.family() == Transaction.FAMILY
+      return command.family() == Family.TRANSACTION.id()
           ? operations(TransactionCodec.decode(command.payload()))
           : operation(command.family(), command.payload());
     } catch (CorruptEntryException | MalformedBytesException e) {

@@ -2,11 +2,10 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.raft.Command;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.machine.Machine;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import java.util.List;
 import java.util.Optional;
@@ -49,13 +48,13 @@ public final class DiskSpaceGate {
 
   /** Kernel commands add no data; a bundle passes if all its commands do. */
   private boolean passes(Command command, DiskSpace now) {
-    if (command.family() == Transaction.FAMILY) {
+    if (command.family() == Family.TRANSACTION.id()) {
       return now == DiskSpace.FULL && removes(command);
     }
-    if (command.family() == BundleCodec.FAMILY) {
+    if (command.family() == Family.BUNDLE.id()) {
       return BundleCodec.commands(command.payload()).stream().allMatch(one -> passes(one, now));
     }
-    return command.family() == KernelCommand.FAMILY
+    return command.family() == Family.KERNEL.id()
         || now == DiskSpace.FULL
             && machines
                 .find(command.family())

@@ -10,6 +10,7 @@ import io.raftwood.raft.ApplyProgress;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
@@ -199,7 +200,7 @@ public final class EntryApplier {
             term,
             position.revision(),
             TestFault.machineTime(Math.max(position.clockMillis(), entry.stampMillis())));
-    if (entry.commands().get(0).family() == KernelCommand.FAMILY) {
+    if (entry.commands().get(0).family() == Family.KERNEL.id()) {
       return applyKernel(batch, entry.commands().get(0), next);
     }
     new EntryDryRun(machines, entry.commands()).expectIn(kernelContext(batch, next));
@@ -275,7 +276,7 @@ public final class EntryApplier {
         return stored.remembered(command).orElse(Committed.MOVED);
       }
       changes.from(RetryKey.origin(command.idempotencyKey()));
-      return command.family() == BundleCodec.FAMILY
+      return command.family() == Family.BUNDLE.id()
           ? stored.remembered(command).orElseGet(() -> applyParts(command))
           : applyOne(command);
     }
@@ -310,7 +311,9 @@ public final class EntryApplier {
       long before = revision;
       try {
         Bytes result =
-            command.family() == Transaction.FAMILY ? applyTransaction(command) : applyNew(command);
+            command.family() == Family.TRANSACTION.id()
+                ? applyTransaction(command)
+                : applyNew(command);
         TestFault.afterApply(command);
         changes.join(reported, level);
         return result;

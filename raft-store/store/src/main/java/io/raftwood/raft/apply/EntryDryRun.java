@@ -3,6 +3,7 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.DryRun;
@@ -34,14 +35,15 @@ record EntryDryRun(MachineTable machines, List<Command> commands) implements Dry
   }
 
   private DryRun ofCommand(int family, Bytes payload) {
-    return scratch ->
-        switch (family) {
-          case BundleCodec.FAMILY ->
-              BundleCodec.commands(payload).stream()
-                  .map(part -> ofCommand(part.family(), part.payload()));
-          case Transaction.FAMILY -> parts(TransactionCodec.decode(payload));
-          default -> machines.find(family).orElseThrow().dryRun(payload).run(scratch);
-        };
+    return scratch -> {
+      if (family == Family.BUNDLE.id()) {
+        return BundleCodec.commands(payload).stream()
+            .map(part -> ofCommand(part.family(), part.payload()));
+      }
+      return family == Family.TRANSACTION.id()
+          ? parts(TransactionCodec.decode(payload))
+          : machines.find(family).orElseThrow().dryRun(payload).run(scratch);
+    };
   }
 
   private Stream<DryRun> parts(Transaction transaction) {

@@ -4,9 +4,8 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Committed;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
-import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -31,7 +30,7 @@ final class IdempotencyTable {
   private static final KeyRange EXPIRIES = KeyRange.prefix(EXPIRY_PREFIX);
 
   /** Bundles have only retry keys, so the rows of their family are free for the writers. */
-  private static final int WRITERS = BundleCodec.FAMILY;
+  private static final int WRITERS = Family.BUNDLE.id();
 
   /** A writer's expiry moves in such steps: each move leaves a deleted row for purges to skip. */
   private static final long WRITER_EXPIRY_STEP_MILLIS = 60_000;
@@ -54,7 +53,7 @@ final class IdempotencyTable {
       earliest = cursor.next() ? expiryOf(cursor.key()) : Long.MAX_VALUE;
     }
     try (StorageCursor cursor =
-        view.scan(KeyRange.prefix(resultKey(Transaction.FAMILY, Bytes.EMPTY)))) {
+        view.scan(KeyRange.prefix(resultKey(Family.TRANSACTION.id(), Bytes.EMPTY)))) {
       hasTransactions = cursor.next();
     }
   }
@@ -71,7 +70,7 @@ final class IdempotencyTable {
 
   /** The result stored under the command's key; an expired one is deleted instead. */
   Optional<Bytes> find(StorageBatch batch, int family, Bytes key, long clockMillis) {
-    if (family == Transaction.FAMILY && !hasTransactions) {
+    if (family == Family.TRANSACTION.id() && !hasTransactions) {
       return Optional.empty();
     }
     Bytes rowKey = resultKey(family, key);
@@ -99,7 +98,7 @@ final class IdempotencyTable {
         resultKey(family, key),
         new ByteWriter(Long.BYTES + result.length()).u64(expiry).raw(result).toBytes());
     expireAt(batch, expiry, family, key);
-    hasTransactions |= family == Transaction.FAMILY;
+    hasTransactions |= family == Family.TRANSACTION.id();
   }
 
   /** The result for a duplicate of the writer's latest command, or of an earlier one. */

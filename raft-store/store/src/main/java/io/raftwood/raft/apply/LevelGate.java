@@ -3,9 +3,9 @@ package io.raftwood.raft.apply;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
@@ -54,10 +54,10 @@ public final class LevelGate {
   }
 
   private int needed(Command command) {
-    if (command.family() == Transaction.FAMILY) {
+    if (command.family() == Family.TRANSACTION.id()) {
       return needed(TransactionCodec.decode(command.payload()));
     }
-    if (command.family() == BundleCodec.FAMILY) {
+    if (command.family() == Family.BUNDLE.id()) {
       return highest(BundleCodec.commands(command.payload()).stream().mapToInt(this::needed));
     }
     return machines
@@ -73,13 +73,13 @@ public final class LevelGate {
   }
 
   private int needed(Query query) {
-    if (query.family() == StampQuery.FAMILY) {
+    if (query.family() == Family.STAMP.id()) {
       return Feature.KEY_STAMPS.level();
     }
-    if (query.family() == Transaction.FAMILY) {
+    if (query.family() == Family.TRANSACTION.id()) {
       return needed(TransactionCodec.decode(query.payload()));
     }
-    if (query.family() == BundleCodec.FAMILY) {
+    if (query.family() == Family.BUNDLE.id()) {
       return highest(BundleCodec.queries(query.payload()).stream().mapToInt(this::needed));
     }
     return machines

@@ -1,7 +1,6 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.raft.entry.IfCached;
-import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Machine;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +14,7 @@ final class MachineTable {
   MachineTable(List<Machine> machines) {
     for (Machine machine : machines) {
       int family = machine.family();
-      if (family <= KernelCommand.FAMILY || family >= IfCached.FAMILY) {
+      if (family <= Family.KERNEL.id() || family >= Family.IF_CACHED.id()) {
         throw new IllegalArgumentException("family " + family + " is not within 1..251");
       }
       if (byFamily[family] != null) {

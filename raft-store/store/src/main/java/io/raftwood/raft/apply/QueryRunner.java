@@ -7,6 +7,7 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.IfCached;
@@ -66,11 +67,11 @@ public final class QueryRunner {
 
   /** The queries of a bundle are read one after another, each at a position of its own. */
   Bytes query(QueryReads reads, Query query) {
-    return query.family() == BundleCodec.FAMILY ? bundle(reads, query) : single(reads, query);
+    return query.family() == Family.BUNDLE.id() ? bundle(reads, query) : single(reads, query);
   }
 
   private Bytes single(QueryReads reads, Query query) {
-    if (query.family() != IfCached.FAMILY) {
+    if (query.family() != Family.IF_CACHED.id()) {
       return reads.read(context -> one(context, query));
     }
     Query inner = IfCached.unwrap(query);
@@ -100,10 +101,10 @@ public final class QueryRunner {
   }
 
   private Bytes one(QueryContext context, Query query) {
-    if (query.family() == Transaction.FAMILY) {
+    if (query.family() == Family.TRANSACTION.id()) {
       return transaction(context, query.payload());
     }
-    if (query.family() == StampQuery.FAMILY) {
+    if (query.family() == Family.STAMP.id()) {
       return StampQuery.evaluate(query.payload(), Position.read(context.view()).revision(), stamps);
     }
     Machine machine =

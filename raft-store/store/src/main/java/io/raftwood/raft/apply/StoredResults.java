@@ -4,11 +4,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.Machine;
-import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.storage.StorageBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +48,10 @@ final class StoredResults {
       return Optional.empty();
     }
     Optional<RetryKey> retryKey = retryKey(command);
-    if (retryKey.isPresent() && command.family() == BundleCodec.FAMILY) {
+    if (retryKey.isPresent() && command.family() == Family.BUNDLE.id()) {
       return retried(retryKey.get()).map(stored -> completed(command, stored));
     }
-    if (retryKey.isPresent() && command.family() != Transaction.FAMILY) {
+    if (retryKey.isPresent() && command.family() != Family.TRANSACTION.id()) {
       return retried(retryKey.get());
     }
     // A transaction's is an ordinary key if its first copy came before the level was raised.
@@ -98,12 +98,12 @@ final class StoredResults {
   }
 
   private Optional<RetryKey> retryKey(Command command) {
+    int family = command.family();
     boolean counts =
-        switch (command.family()) {
-          case Transaction.FAMILY -> Feature.TRANSACTION_RETRIES.isEnabledAt(level);
-          case BundleCodec.FAMILY -> true;
-          default -> machines.find(command.family()).filter(Machine::takesRetryKeys).isPresent();
-        };
+        family == Family.TRANSACTION.id()
+            ? Feature.TRANSACTION_RETRIES.isEnabledAt(level)
+            : family == Family.BUNDLE.id()
+                || machines.find(family).filter(Machine::takesRetryKeys).isPresent();
     return counts ? RetryKey.of(command.idempotencyKey()) : Optional.empty();
   }
 

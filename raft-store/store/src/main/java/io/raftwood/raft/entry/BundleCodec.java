@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,6 @@ import java.util.function.Function;
  * thread-safe.
  */
 public final class BundleCodec {
-  /** The family of bundles; no machine has it. */
-  public static final int FAMILY = 255;
 
   /** The format that is written, and the only one that is read. */
   public static final int FORMAT = 1;
@@ -54,7 +53,7 @@ public final class BundleCodec {
     }
     ByteWriter writer = new ByteWriter(bytes).u8(FORMAT).varint(commands.size());
     commands.forEach(command -> EntryCodec.writeCommand(writer, command));
-    return Command.of(FAMILY, writer.toBytes());
+    return Command.of(Family.BUNDLE.id(), writer.toBytes());
   }
 
   /**
@@ -83,7 +82,7 @@ public final class BundleCodec {
     }
     ByteWriter writer = new ByteWriter(bytes).u8(FORMAT).varint(queries.size());
     queries.forEach(query -> writer.u8(query.family()).sized(query.payload()));
-    return new Query(FAMILY, writer.toBytes());
+    return new Query(Family.BUNDLE.id(), writer.toBytes());
   }
 
   /**
@@ -119,7 +118,7 @@ public final class BundleCodec {
 
   /** Whether a family has no place in a bundle: the kernel's own, and bundles. */
   private static boolean isClosed(int family) {
-    return family == KernelCommand.FAMILY || family == FAMILY;
+    return family == Family.KERNEL.id() || family == Family.BUNDLE.id();
   }
 
   private static void requireCount(int count, int max) {

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
 import java.util.Arrays;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class EntryCodec {
       if (withEpoch) {
         reader.varint();
       }
-      return reader.varint() == 1 && reader.u8() == KernelCommand.FAMILY
+      return reader.varint() == 1 && reader.u8() == Family.KERNEL.id()
           ? Optional.of(KernelCommand.decode(decode(bytes).commands().get(0).payload()))
           : Optional.empty();
     } catch (MalformedBytesException e) {
@@ -170,9 +171,9 @@ public final class EntryCodec {
    */
   private static boolean breaksKernelRule(Command command, int commands) {
     Optional<Bytes> key = command.idempotencyKey();
-    return command.family() == KernelCommand.FAMILY
+    return command.family() == Family.KERNEL.id()
         ? commands != 1 || key.isPresent()
-        : command.family() == BundleCodec.FAMILY && key.isPresent() && RetryKey.of(key).isEmpty();
+        : command.family() == Family.BUNDLE.id() && key.isPresent() && RetryKey.of(key).isEmpty();
   }
 
   private static int encodedLength(List<Command> commands) {

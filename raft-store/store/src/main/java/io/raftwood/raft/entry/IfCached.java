@@ -2,6 +2,7 @@ package io.raftwood.raft.entry;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 
 /**
@@ -9,8 +10,6 @@ import io.raftwood.raft.Query;
  * different clients share messages between nodes, and a cold one must not hold up the others.
  */
 public final class IfCached {
-  /** No machine has this family. */
-  public static final int FAMILY = 252;
 
   /** The result of a query that was declined. No family's results begin with its first byte. */
   public static final Bytes MISSED = Bytes.of(0xff, 3);
@@ -18,7 +17,8 @@ public final class IfCached {
   private IfCached() {}
 
   public static Query wrap(Query query) {
-    return new Query(FAMILY, Bytes.of(query.family()).concat(query.payload()), query.slotEpoch());
+    return new Query(
+        Family.IF_CACHED.id(), Bytes.of(query.family()).concat(query.payload()), query.slotEpoch());
   }
 
   /** The query within {@code wrapped}. */

@@ -8,6 +8,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Slot;
@@ -21,7 +22,6 @@ import java.util.List;
  * adopt rule; tags are never reused.
  */
 public sealed interface KernelCommand {
-  int FAMILY = 0;
 
   /** The payload format that is written, and the only one that is read. */
   int FORMAT = 1;
@@ -53,7 +53,8 @@ public sealed interface KernelCommand {
 
     @Override
     public Command toCommand() {
-      return Command.of(FAMILY, new ByteWriter(10).u8(FORMAT).u8(TAG).u64(id).toBytes());
+      return Command.of(
+          Family.KERNEL.id(), new ByteWriter(10).u8(FORMAT).u8(TAG).u64(id).toBytes());
     }
   }
 
@@ -83,7 +84,7 @@ public sealed interface KernelCommand {
     @Override
     public Command toCommand() {
       ByteWriter writer = new ByteWriter(18).u8(FORMAT).u8(TAG).u64(revision).u64(clockMillis);
-      return Command.of(FAMILY, writer.toBytes());
+      return Command.of(Family.KERNEL.id(), writer.toBytes());
     }
   }
 
@@ -107,7 +108,8 @@ public sealed interface KernelCommand {
 
     @Override
     public Command toCommand() {
-      return Command.of(FAMILY, new ByteWriter(4).u8(FORMAT).u8(TAG).u16(level).toBytes());
+      return Command.of(
+          Family.KERNEL.id(), new ByteWriter(4).u8(FORMAT).u8(TAG).u16(level).toBytes());
     }
   }
 
@@ -135,7 +137,7 @@ public sealed interface KernelCommand {
     @Override
     public Command toCommand() {
       ByteWriter writer = new ByteWriter(18).u8(FORMAT).u8(TAG).u64(toMillis).u64(lagMillis);
-      return Command.of(FAMILY, writer.toBytes());
+      return Command.of(Family.KERNEL.id(), writer.toBytes());
     }
   }
 
@@ -170,7 +172,7 @@ public sealed interface KernelCommand {
 
     @Override
     public Command toCommand() {
-      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+      return Command.of(Family.KERNEL.id(), Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
     }
   }
 
@@ -209,7 +211,7 @@ public sealed interface KernelCommand {
 
     @Override
     public Command toCommand() {
-      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+      return Command.of(Family.KERNEL.id(), Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
     }
   }
 
@@ -240,7 +242,7 @@ public sealed interface KernelCommand {
 
     @Override
     public Command toCommand() {
-      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+      return Command.of(Family.KERNEL.id(), Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
     }
   }
 

@@ -3,6 +3,7 @@ package io.raftwood.raft.entry;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.function.ToLongFunction;
  * docs/internals/formats}. The kernel evaluates it: no machine sees it.
  */
 public final class StampQuery {
-  /** The family of this query; no machine has it. */
-  public static final int FAMILY = 253;
 
   private StampQuery() {}
 
@@ -32,7 +31,7 @@ public final class StampQuery {
       writer.varint(keys.size());
       keys.forEach(writer::sized);
     }
-    return new Query(FAMILY, writer.toBytes());
+    return new Query(Family.STAMP.id(), writer.toBytes());
   }
 
   /** The encoded result of the query with {@code payload}. */

@@ -8,6 +8,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
@@ -22,7 +23,6 @@ import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.apply.CommandKinds;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.apply.ReplicaState;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -222,8 +222,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     if (tooEarly.isPresent()) {
       return CompletableFuture.failedFuture(tooEarly.get());
     }
-    if (command.slotEpoch() > state.ownership().epoch()
-        && command.family() != KernelCommand.FAMILY) {
+    if (command.slotEpoch() > state.ownership().epoch() && command.family() != Family.KERNEL.id()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException(
               spec.group() + ": has not reached slot epoch " + command.slotEpoch()));

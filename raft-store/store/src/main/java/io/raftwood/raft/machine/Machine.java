@@ -3,6 +3,7 @@ package io.raftwood.raft.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
@@ -17,9 +18,7 @@ import java.util.Optional;
  * nothing else: no clock, no randomness, no configuration, no map iteration order.
  */
 public interface Machine {
-  /**
-   * The tag of this family in log entries, 1..251; never reused ({@code docs/internals/formats}).
-   */
+  /** The ID of its {@link Family}, 1..251. */
   int family();
 
   /**

@@ -5,6 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 
 /**
  * A state machine that keeps a bounded amount of data in the meta group, beside the cluster map.
@@ -12,11 +13,11 @@ import io.raftwood.raft.CorruptEntryException;
  * @param <C> its decoded command
  */
 public abstract class MetaMachine<C> implements Machine {
-  private final int family;
+  private final Family family;
   private final Feature feature;
   private final Layout<C> commands;
 
-  protected MetaMachine(int family, Feature feature, Layout<C> commands) {
+  protected MetaMachine(Family family, Feature feature, Layout<C> commands) {
     this.family = family;
     this.feature = feature;
     this.commands = commands;
@@ -38,7 +39,7 @@ public abstract class MetaMachine<C> implements Machine {
 
   @Override
   public final int family() {
-    return family;
+    return family.id();
   }
 
   @Override

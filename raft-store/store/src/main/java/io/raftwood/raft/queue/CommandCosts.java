@@ -1,8 +1,8 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.entry.KernelCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +70,7 @@ public final class CommandCosts {
 
   /** The estimate with which {@code command} is submitted. */
   public Estimate estimate(Command command) {
-    if (command.family() == KernelCommand.FAMILY) {
+    if (command.family() == Family.KERNEL.id()) {
       return Estimate.NONE;
     }
     List<Command> commands = partsOf(command);
@@ -102,7 +102,7 @@ public final class CommandCosts {
   }
 
   private static List<Command> partsOf(Command command) {
-    return command.family() == BundleCodec.FAMILY
+    return command.family() == Family.BUNDLE.id()
         ? BundleCodec.commands(command.payload())
         : List.of(command);
   }

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  */
 public record Transaction(
     Size size, List<Condition> conditions, List<Step> then, List<Step> otherwise, long workMax) {
-  /** The family of transactions; no machine has it. */
-  public static final int FAMILY = 254;
 
   /** Most conditions and steps of a small transaction, together. */
   public static final int PARTS_MAX = 512;

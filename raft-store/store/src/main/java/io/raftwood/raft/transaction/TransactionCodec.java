@@ -5,9 +5,8 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Size;
 import io.raftwood.raft.transaction.Transaction.Step;
@@ -123,9 +122,9 @@ public final class TransactionCodec {
 
   /** Whether a family has no place in a transaction: those that the kernel itself executes. */
   private static boolean isClosed(int family) {
-    return family == KernelCommand.FAMILY
-        || family == Transaction.FAMILY
-        || family == BundleCodec.FAMILY;
+    return family == Family.KERNEL.id()
+        || family == Family.TRANSACTION.id()
+        || family == Family.BUNDLE.id();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.EntryCodec;
@@ -79,7 +80,7 @@ class CacheEntryBudgetTest {
   }
 
   private static Command command(CacheCommand command, Optional<Bytes> idempotencyKey) {
-    return new Command(CacheCommand.FAMILY, idempotencyKey, CacheCommandCodec.encode(command));
+    return new Command(Family.CACHE.id(), idempotencyKey, CacheCommandCodec.encode(command));
   }
 
   @AfterEach

@@ -12,6 +12,7 @@ import io.raftwood.cache.WritePosition;
 import io.raftwood.fixtures.ExtremeValues;
 import io.raftwood.fixtures.MeteredGroup;
 import io.raftwood.fixtures.MeteredGroup.Request;
+import io.raftwood.raft.Family;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,7 +73,7 @@ class CacheMachinePropertyTest {
     }
     CacheQuery query = values.accepted(CacheQuery.class, CacheQueryCodec::encode);
     group
-        .run(Request.query(query, CacheCommand.FAMILY, CacheQueryCodec.encode(query), 1))
+        .run(Request.query(query, Family.CACHE.id(), CacheQueryCodec.encode(query), 1))
         .ifPresent(CacheResultCodec::decode);
   }
 
@@ -80,7 +81,7 @@ class CacheMachinePropertyTest {
     revision++;
     Bytes payload = CacheCommandCodec.encode(command);
     group
-        .run(Request.command(command, CacheCommand.FAMILY, payload, records(command, payload)))
+        .run(Request.command(command, Family.CACHE.id(), payload, records(command, payload)))
         .ifPresent(CacheResultCodec::decode);
   }
 

@@ -15,6 +15,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.TestFaultSwitch;
@@ -250,25 +251,25 @@ class EntryApplierReplayTest {
             : Optional.empty();
     if (random.nextInt(6) == 0) {
       return new Command(
-          Transaction.FAMILY, idempotencyKey, TransactionCodec.encode(transaction(random)));
+          Family.TRANSACTION.id(), idempotencyKey, TransactionCodec.encode(transaction(random)));
     }
-    return new Command(KvCommand.FAMILY, idempotencyKey, KvCommandCodec.encode(kvCommand(random)));
+    return new Command(Family.KV.id(), idempotencyKey, KvCommandCodec.encode(kvCommand(random)));
   }
 
   /** With a condition that holds now and then; one of the commands is often refused. */
   private static Transaction transaction(SplittableRandom random) {
     Bytes look = KvQueryCodec.encode(new KvQuery.Get(id(random)));
     Condition condition =
-        new Condition(random.nextBoolean(), new Query(KvCommand.FAMILY, look), Expectation.EXISTS);
+        new Condition(random.nextBoolean(), new Query(Family.KV.id(), look), Expectation.EXISTS);
     return new Transaction(List.of(condition), steps(random, look), steps(random, look));
   }
 
   private static List<Step> steps(SplittableRandom random, Bytes look) {
     List<Step> steps = new ArrayList<>();
     for (int i = random.nextInt(1, 4); i > 0; i--) {
-      steps.add(new Step(true, KvCommand.FAMILY, KvCommandCodec.encode(kvCommand(random))));
+      steps.add(new Step(true, Family.KV.id(), KvCommandCodec.encode(kvCommand(random))));
     }
-    steps.add(new Step(false, KvCommand.FAMILY, look));
+    steps.add(new Step(false, Family.KV.id(), look));
     return steps;
   }
 
@@ -334,7 +335,7 @@ class EntryApplierReplayTest {
     for (int i = 0; i < 300; i++) {
       clock += random.nextInt(400);
       Command[] commands = new Command[1 + random.nextInt(30)];
-      Arrays.setAll(commands, unused -> Command.of(KvCommand.FAMILY, scoring(random)));
+      Arrays.setAll(commands, unused -> Command.of(Family.KV.id(), scoring(random)));
       log.add(EntryCodec.encode(clock, List.of(commands)));
     }
     return log;

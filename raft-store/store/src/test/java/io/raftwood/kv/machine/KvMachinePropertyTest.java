@@ -15,6 +15,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.transaction.Expectation;
@@ -90,7 +91,7 @@ class KvMachinePropertyTest {
     RecordId id = RecordId.key(Bytes.utf8("long"));
     group.atEachLevel(0, () -> {});
     run(request(new KvCommand.Put(id, Bytes.wrap(new byte[4 << 20]), 0, 0)));
-    Query get = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    Query get = new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
     assertThat(resultOf(250, get)).isInstanceOf(TransactionResult.Done.class);
     assertThat(resultOf(260, get)).isInstanceOf(TransactionResult.TooLong.class);
   }
@@ -100,7 +101,7 @@ class KvMachinePropertyTest {
     Transaction transaction =
         new Transaction(Collections.nCopies(conditions, exists), List.of(), List.of());
     Bytes payload = TransactionCodec.encode(transaction);
-    Request request = Request.command("conditions", Transaction.FAMILY, payload, conditions);
+    Request request = Request.command("conditions", Family.TRANSACTION.id(), payload, conditions);
     return TransactionCodec.result(group.run(request).orElseThrow());
   }
 
@@ -151,11 +152,11 @@ class KvMachinePropertyTest {
     } else if (command instanceof KvCommand.MoveRecords move) {
       records += move.limit();
     }
-    return Request.command(command, KvCommand.FAMILY, KvCommandCodec.encode(command), records);
+    return Request.command(command, Family.KV.id(), KvCommandCodec.encode(command), records);
   }
 
   private static Request request(KvQuery query) {
-    return Request.query(query, KvCommand.FAMILY, KvQueryCodec.encode(query), records(query));
+    return Request.query(query, Family.KV.id(), KvQueryCodec.encode(query), records(query));
   }
 
   /** Only listings by slot walk over what their offset leaves out. */

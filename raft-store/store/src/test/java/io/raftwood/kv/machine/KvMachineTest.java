@@ -17,6 +17,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.Keyspace;
@@ -176,7 +177,7 @@ class KvMachineTest {
       assertThat(purger.next(tablet, clock + 10_000))
           .hasValueSatisfying(
               command -> {
-                assertThat(command.family()).isEqualTo(KvCommand.FAMILY);
+                assertThat(command.family()).isEqualTo(Family.KV.id());
                 assertThat(command.idempotencyKey()).isEmpty();
                 assertThat(KvCommandCodec.decode(command.payload()))
                     .isEqualTo(new KvCommand.PurgeExpired(1000));

@@ -15,6 +15,7 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.EntryCodec;
@@ -188,7 +189,7 @@ class ReplicaChangesTest {
   }
 
   private static Command command(KvCommand command) {
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(command));
   }
 
   private static Command put(RecordId id, String value) {
@@ -205,6 +206,7 @@ class ReplicaChangesTest {
       steps.add(new Step(true, command.family(), command.payload()));
     }
     return Command.of(
-        Transaction.FAMILY, TransactionCodec.encode(new Transaction(List.of(), steps, List.of())));
+        Family.TRANSACTION.id(),
+        TransactionCodec.encode(new Transaction(List.of(), steps, List.of())));
   }
 }

@@ -15,6 +15,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
@@ -57,7 +58,7 @@ class TransactionModelTest {
   void raiseTheLevel() {
     apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
     KvCommand move = new KvCommand.MoveRecords(1);
-    apply(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(move)));
+    apply(Command.of(Family.KV.id(), KvCommandCodec.encode(move)));
   }
 
   @Test
@@ -89,7 +90,7 @@ class TransactionModelTest {
             otherwise.stream().map(TransactionModelTest::step).toList());
     int unmet = 1 + asked.stream().map(Asked::holds).toList().indexOf(false);
     TransactionResult expected = expected(unmet, unmet == 0 ? then : otherwise);
-    Command command = Command.of(Transaction.FAMILY, TransactionCodec.encode(transaction));
+    Command command = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(transaction));
     assertThat(withoutTimeLeft(TransactionCodec.result(apply(command))))
         .as("seed %d transaction %d %s", SEED, number, transaction)
         .isEqualTo(expected);
@@ -138,14 +139,14 @@ class TransactionModelTest {
 
   private static Step step(Object call) {
     return call instanceof KvCommand command
-        ? new Step(true, KvCommand.FAMILY, KvCommandCodec.encode(command))
-        : new Step(false, KvCommand.FAMILY, KvQueryCodec.encode((KvQuery) call));
+        ? new Step(true, Family.KV.id(), KvCommandCodec.encode(command))
+        : new Step(false, Family.KV.id(), KvQueryCodec.encode((KvQuery) call));
   }
 
   private Asked condition() {
     RecordId id = id();
     Optional<Held> held = model.live(id);
-    Query query = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    Query query = new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
     boolean wanted = random.nextInt(3) > 0;
     long version = random.nextInt(4);
     Bytes value = held.map(Held::value).filter(same -> random.nextBoolean()).orElse(Bytes.of('7'));

@@ -13,6 +13,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.BundleCodec;
@@ -188,7 +189,7 @@ class TransactionTest {
 
   @Test
   void travelsWithOthersInAnEntryAndInABundle() {
-    Command one = Command.of(KvCommand.FAMILY, put(A, ONE).payload());
+    Command one = Command.of(Family.KV.id(), put(A, ONE).payload());
     Command guarded =
         command(
             Optional.empty(),
@@ -226,7 +227,7 @@ class TransactionTest {
   }
 
   private static Command command(Optional<Bytes> key, Transaction transaction) {
-    return new Command(Transaction.FAMILY, key, TransactionCodec.encode(transaction));
+    return new Command(Family.TRANSACTION.id(), key, TransactionCodec.encode(transaction));
   }
 
   private static Transaction all(Step... steps) {
@@ -238,7 +239,7 @@ class TransactionTest {
   }
 
   private static Condition condition(boolean holds, RecordId id, Expectation expected) {
-    Query query = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    Query query = new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
     return new Condition(holds, query, expected);
   }
 
@@ -258,7 +259,7 @@ class TransactionTest {
   }
 
   private static Step get(RecordId id) {
-    return new Step(false, KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    return new Step(false, Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
   }
 
   private static Step put(RecordId id, Bytes value) {
@@ -278,7 +279,7 @@ class TransactionTest {
   }
 
   private static Step step(KvCommand command) {
-    return new Step(true, KvCommand.FAMILY, KvCommandCodec.encode(command));
+    return new Step(true, Family.KV.id(), KvCommandCodec.encode(command));
   }
 
   private static Bytes stored(long version) {

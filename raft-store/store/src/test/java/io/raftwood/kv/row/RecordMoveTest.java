@@ -24,6 +24,7 @@ import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.machine.RecordMover;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.entry.KernelCommand;
@@ -180,7 +181,7 @@ class RecordMoveTest {
             replica.afterEachLook(() -> {});
             apply(replica, new KvCommand.MoveRecords(1));
           });
-      Query get = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+      Query get = new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
       assertThat(KvResultCodec.decode(replica.ask(get)))
           .isEqualTo(new KvResult.Found(1, 1, Bytes.utf8("v")));
       assertThat(replica.state().tablet().get(RowKeys.record(id))).contains(RecordLocation.BY_NAME);
@@ -188,7 +189,7 @@ class RecordMoveTest {
   }
 
   private static void apply(LocalReplica replica, KvCommand command) {
-    replica.apply(1, List.of(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command))));
+    replica.apply(1, List.of(Command.of(Family.KV.id(), KvCommandCodec.encode(command))));
   }
 
   @Test

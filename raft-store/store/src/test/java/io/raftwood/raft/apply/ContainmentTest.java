@@ -10,6 +10,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.EntryCodec;
@@ -203,7 +204,7 @@ class ContainmentTest {
             new Transaction.Step(true, FAMILY, Bytes.of(0, 1)),
             new Transaction.Step(true, FAMILY, payload));
     return new Command(
-        Transaction.FAMILY,
+        Family.TRANSACTION.id(),
         key,
         TransactionCodec.encode(new Transaction(List.of(), steps, List.of())));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.machine.ApplyContext;
@@ -72,7 +73,7 @@ class DiskSpaceGateTest {
 
   private static Command transaction(Step... otherwise) {
     Transaction transaction = new Transaction(List.of(), List.of(), List.of(otherwise));
-    return Command.of(Transaction.FAMILY, TransactionCodec.encode(transaction));
+    return Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(transaction));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.BundleCodec;
@@ -133,7 +134,7 @@ class FeatureLevelTest {
     assertThat(gate.refusal(NEW, 2)).isEmpty();
     Transaction reads =
         new Transaction(List.of(), List.of(new Step(false, 9, Bytes.EMPTY)), List.of());
-    Command transaction = Command.of(Transaction.FAMILY, TransactionCodec.encode(reads));
+    Command transaction = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(reads));
     for (Command early :
         List.of(NEW, BundleCodec.ofCommands(List.of(OLD, NEW, OLD)), transaction)) {
       Optional<LevelTooLowException> refusal = gate.refusal(early, 1);

@@ -22,6 +22,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.KernelCommand;
@@ -144,7 +145,7 @@ class LeaseReadIT {
   private static CompletableFuture<Committed> putFor(
       InProcessCluster cluster, int leader, String key, long seconds) {
     KvCommand put = new KvCommand.Put(RecordId.key(Bytes.utf8(key)), Bytes.utf8("v"), seconds, 0);
-    Command command = Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put));
+    Command command = Command.of(Family.KV.id(), KvCommandCodec.encode(put));
     return cluster.replica(leader).propose(command, deadline());
   }
 

@@ -17,6 +17,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
@@ -190,7 +191,7 @@ class QuorumLossIT {
   private static CompletableFuture<Committed> put(JRaftGroup replica, String value) {
     KvCommand put = new KvCommand.Put(RecordId.key(Bytes.utf8(KEY)), Bytes.utf8(value), 0, 0);
     return replica.propose(
-        Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put)),
+        Command.of(Family.KV.id(), KvCommandCodec.encode(put)),
         Deadline.after(InProcessCluster.PATIENCE));
   }
 
@@ -202,7 +203,7 @@ class QuorumLossIT {
       JRaftGroup replica, ReadConsistency consistency) {
     Bytes payload = KvQueryCodec.encode(new KvQuery.Get(RecordId.key(Bytes.utf8(KEY))));
     return replica.query(
-        new Query(KvCommand.FAMILY, payload),
+        new Query(Family.KV.id(), payload),
         consistency,
         Deadline.after(Duration.ofSeconds(3)),
         Runnable::run);

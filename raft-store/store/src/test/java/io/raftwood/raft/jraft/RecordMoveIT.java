@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
@@ -18,6 +17,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.RecordMover;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.KernelCommand;
@@ -77,7 +77,7 @@ class RecordMoveIT {
         cluster
             .replica(number)
             .query(
-                new Query(KvCommand.FAMILY, count),
+                new Query(Family.KV.id(), count),
                 ReadConsistency.LINEARIZABLE,
                 deadline(),
                 Runnable::run)

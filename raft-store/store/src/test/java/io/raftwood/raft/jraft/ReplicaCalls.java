@@ -13,6 +13,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -41,7 +42,7 @@ final class ReplicaCalls {
 
   static Command command(String key, String value) {
     KvCommand put = new KvCommand.Put(RecordId.key(Bytes.utf8(key)), Bytes.utf8(value), 0, 0);
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(put));
   }
 
   static String get(InProcessCluster cluster, int number, String key, ReadConsistency consistency) {
@@ -62,7 +63,7 @@ final class ReplicaCalls {
     Bytes payload = KvQueryCodec.encode(new KvQuery.Get(RecordId.key(Bytes.utf8(key))));
     return cluster
         .replica(number)
-        .query(new Query(KvCommand.FAMILY, payload), consistency, deadline(), Runnable::run);
+        .query(new Query(Family.KV.id(), payload), consistency, deadline(), Runnable::run);
   }
 
   static Deadline deadline() {

@@ -15,6 +15,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.Position;
@@ -56,7 +57,7 @@ class TimeStepIT {
     raiseLevel();
     write(put("session", 3600));
     Command retried =
-        new Command(KvCommand.FAMILY, Optional.of(Bytes.utf8("once")), put("k", 0).payload());
+        new Command(Family.KV.id(), Optional.of(Bytes.utf8("once")), put("k", 0).payload());
     assertThat(write(retried)).isEqualTo(new KvResult.Stored(1));
 
     CompletableFuture<Void> clocksReply = new CompletableFuture<>();
@@ -193,6 +194,6 @@ class TimeStepIT {
   private static Command put(String key, long ttlSeconds) {
     KvCommand put =
         new KvCommand.Put(RecordId.key(Bytes.utf8(key)), Bytes.utf8("v"), ttlSeconds, 0);
-    return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put));
+    return Command.of(Family.KV.id(), KvCommandCodec.encode(put));
   }
 }

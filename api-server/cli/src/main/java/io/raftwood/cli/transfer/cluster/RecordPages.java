@@ -6,8 +6,7 @@ import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.GroupReader;
 import io.raftwood.cli.backup.TransferProgress;
-import io.raftwood.kv.KvCommand;
-import io.raftwood.tree.TreeMachine;
+import io.raftwood.raft.Family;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.util.HashSet;
@@ -57,9 +56,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
       throw ClusterReader.startingOver("the view of " + group + " is lost");
     }
     long clockMillis = reader.view().getLongValue("clockMillis");
-    cursor.ifPresent(
-        after -> reader.read(KvCommand.FAMILY, after, page -> take(page, clockMillis)));
-    trees = reader.firstPage(TreeMachine.FAMILY).items().stream().anyMatch(TreeItem::isTree);
+    cursor.ifPresent(after -> reader.read(Family.KV.id(), after, page -> take(page, clockMillis)));
+    trees = reader.firstPage(Family.TREE.id()).items().stream().anyMatch(TreeItem::isTree);
   }
 
   private void take(ArchivePage page, long clockMillis) {

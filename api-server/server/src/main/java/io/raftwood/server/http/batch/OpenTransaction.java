@@ -1,10 +1,10 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -39,9 +39,7 @@ import java.util.concurrent.CompletableFuture;
 final class OpenTransaction {
   private static final Step PROBE =
       new Step(
-          false,
-          KvCommand.FAMILY,
-          KvQueryCodec.encode(new KvQuery.Exist(RecordId.key(Bytes.of(0)))));
+          false, Family.KV.id(), KvQueryCodec.encode(new KvQuery.Exist(RecordId.key(Bytes.of(0)))));
 
   private final ApiExchange call;
   private final List<TransactionLine> lines;

@@ -1,7 +1,6 @@
 package io.raftwood.server.http.watch;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
@@ -10,14 +9,13 @@ import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreeQueryCodec;
 import io.raftwood.tree.TreeResultCodec;
 import io.raftwood.tree.model.TreeId;
@@ -119,11 +117,11 @@ final class LargeValues {
         return record(RecordId.field(change.table(), change.name()));
       case TREE:
         return new Query(
-            TreeMachine.FAMILY,
+            Family.TREE.id(),
             TreeQueryCodec.encode(new TreeQuery.Get(new TreeId(change.table()), change.name())));
       case CACHE:
         return new Query(
-            CacheCommand.FAMILY,
+            Family.CACHE.id(),
             CacheQueryCodec.encode(new CacheQuery.Get(new CacheId(change.table(), change.name()))));
       default:
         throw new IllegalStateException("no long value: " + change.kind());
@@ -131,7 +129,7 @@ final class LargeValues {
   }
 
   private static Query record(RecordId id) {
-    return new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    return new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
   }
 
   private static Optional<Bytes> value(Change change, Bytes result) {

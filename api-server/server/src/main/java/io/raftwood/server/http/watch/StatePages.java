@@ -6,7 +6,6 @@ import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeType;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
@@ -14,8 +13,8 @@ import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
-import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreeQueryCodec;
 import io.raftwood.tree.TreeResultCodec;
 import io.raftwood.tree.model.TreeEntry;
@@ -254,12 +253,12 @@ final class StatePages {
   private record Moment<T>(T value, ChangePosition place) {}
 
   private CompletableFuture<Moment<KvResult>> ask(InitialStateCursor from, KvQuery query) {
-    return feed.query(from.group(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)))
+    return feed.query(from.group(), new Query(Family.KV.id(), KvQueryCodec.encode(query)))
         .thenApply(found -> new Moment<>(KvResultCodec.decode(found.result()), place(from, found)));
   }
 
   private CompletableFuture<Moment<TreeResult>> askTrees(InitialStateCursor from, TreeQuery query) {
-    return feed.query(from.group(), new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)))
+    return feed.query(from.group(), new Query(Family.TREE.id(), TreeQueryCodec.encode(query)))
         .thenApply(
             found -> new Moment<>(TreeResultCodec.decode(found.result()), place(from, found)));
   }

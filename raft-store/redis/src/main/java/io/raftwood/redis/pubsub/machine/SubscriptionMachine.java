@@ -5,6 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Message;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 public final class SubscriptionMachine implements Machine {
   @Override
   public int family() {
-    return SubscriptionCommand.FAMILY;
+    return Family.SUBSCRIPTION.id();
   }
 
   @Override

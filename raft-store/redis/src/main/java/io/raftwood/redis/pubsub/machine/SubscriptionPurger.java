@@ -1,6 +1,7 @@
 package io.raftwood.redis.pubsub.machine;
 
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.redis.pubsub.Holder;
 import io.raftwood.redis.pubsub.SubscriptionCommand;
@@ -21,6 +22,6 @@ public record SubscriptionPurger(Predicate<Holder> isGone) implements Housekeepe
         .filter(isGone)
         .findFirst()
         .map(holder -> SubscriptionCommand.LAYOUT.encode(new SubscriptionCommand.Drop(holder)))
-        .map(payload -> Command.of(SubscriptionCommand.FAMILY, payload));
+        .map(payload -> Command.of(Family.SUBSCRIPTION.id(), payload));
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisReply;
@@ -104,7 +105,7 @@ class SubscriptionMachineTest {
     try (StorageSnapshot view = redis.tablet().snapshot()) {
       assertThat(new SubscriptionPurger(holder -> false).next(view, 0)).isEmpty();
       Optional<Command> next = new SubscriptionPurger(FIRST::equals).next(view, 0);
-      assertThat(next).contains(Command.of(SubscriptionCommand.FAMILY, GOLDEN.get("drop")));
+      assertThat(next).contains(Command.of(Family.SUBSCRIPTION.id(), GOLDEN.get("drop")));
     }
   }
 
@@ -142,7 +143,7 @@ class SubscriptionMachineTest {
 
   private void apply(SubscriptionCommand command) {
     Bytes payload = SubscriptionCommand.LAYOUT.encode(command);
-    redis.write(0, SubscriptionCommand.FAMILY, payload, TestOptions.INLINE).join();
+    redis.write(0, Family.SUBSCRIPTION.id(), payload, TestOptions.INLINE).join();
   }
 
   private long receivers(String channel) {

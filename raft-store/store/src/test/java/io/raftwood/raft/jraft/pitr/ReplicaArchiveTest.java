@@ -14,6 +14,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.apply.Position;
@@ -70,7 +71,7 @@ class ReplicaArchiveTest {
   private Position put(int bytes) {
     KvCommand put =
         new KvCommand.Put(RecordId.key(Bytes.utf8("k")), Bytes.wrap(new byte[bytes]), 0, 0);
-    return commit(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put)));
+    return commit(Command.of(Family.KV.id(), KvCommandCodec.encode(put)));
   }
 
   private Position base() {
