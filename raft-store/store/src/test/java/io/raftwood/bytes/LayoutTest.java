@@ -83,4 +83,23 @@ class LayoutTest {
     assertThatIllegalStateException().isThrownBy(PINGS::exhaustive).withMessageContaining("Batch");
     assertThatIllegalStateException().isThrownBy(() -> PINGS.add(1, Batch.class, BATCH));
   }
+
+  private sealed interface Shape {}
+
+  private sealed interface Round extends Shape {}
+
+  private record Circle() implements Round {}
+
+  private record Ellipse() implements Round {}
+
+  @Test
+  void theRecordsOfASealedSubInterfaceNeedTagsToo() {
+    Variants<Shape> circles = Variants.of(Shape.class).add(1, Circle.class, f -> new Circle());
+
+    assertThatIllegalStateException()
+        .isThrownBy(circles::exhaustive)
+        .withMessageContaining("Ellipse");
+    Variants<Shape> all = circles.add(2, Ellipse.class, f -> new Ellipse());
+    assertThat(all.exhaustive()).isSameAs(all);
+  }
 }
