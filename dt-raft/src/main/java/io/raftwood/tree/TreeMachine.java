@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
@@ -62,16 +62,16 @@ public final class TreeMachine implements TransactionalMachine {
   }
 
   @Override
-  public DryRun dryRun(Bytes command) {
+  public Prefetch prefetch(Bytes command) {
     TreeCommand decoded = TreeCommandCodec.decode(command);
     if (decoded instanceof TreeCommand.Load load) {
-      return DryRun.firstThenEach(
+      return Prefetch.firstThenEach(
           load.entries(),
           (scratch, entry) ->
               new TreeChanges(scratch, TreeObserver.NONE)
                   .load(new TreeCommand.Load(load.tree(), List.of(entry), Optional.empty())));
     }
-    return DryRun.of(scratch -> decoded.dispatch(new TreeChanges(scratch, TreeObserver.NONE)));
+    return Prefetch.of(scratch -> decoded.dispatch(new TreeChanges(scratch, TreeObserver.NONE)));
   }
 
   @Override

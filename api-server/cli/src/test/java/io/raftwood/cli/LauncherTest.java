@@ -239,7 +239,7 @@ class LauncherTest {
   @ParameterizedTest
   @ValueSource(longs = {64, 2560})
   void theSmallestHeapAndTheReserveAreThoseOfTheMemoryPlan(long mib) throws IOException {
-    long histories = MemoryPlan.WATCH_HISTORY.bytes() + MemoryPlan.EVENT_HISTORY.bytes();
+    long histories = MemoryPlan.WATCH_BUFFER.bytes() + MemoryPlan.EVENT_BUFFER.bytes();
     long nominal = Math.max(mib << 20, MemoryPlan.BASE_HEAP_BYTES + histories);
     String call = "RAFTWOOD_HEAP=%sm JDK_JAVA_OPTIONS=-XX:+UseG1GC bash raftwood server heap";
     assertThat(said(call.formatted(mib)))

@@ -31,15 +31,15 @@ import io.raftwood.server.eviction.LimitMetrics;
 import io.raftwood.server.eviction.LimitRequests;
 import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.history.NodeHistory;
-import io.raftwood.server.history.TopExchange;
 import io.raftwood.server.member.FirstUser;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.ReplicaAudits;
-import io.raftwood.server.pitr.NodeArchives;
 import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.KeyspaceMetrics;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.ReplicaMetrics;
+import io.raftwood.server.samples.RecentMetrics;
+import io.raftwood.server.samples.TopExchange;
 import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.server.warmup.WarmUpStatus;
@@ -57,7 +57,7 @@ record AdminAssembly(
     GuardClient guard,
     NodeEviction eviction) {
   NodeAdmin admin(
-      ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms, NodeArchives archives) {
+      ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms, NodeHistory archives) {
     String self = config.node().name();
     NodeMembership membership = node.membership;
     NodeAdmin.Operations operations = operations(controls);
@@ -106,10 +106,10 @@ record AdminAssembly(
 
   private NodeAdmin.Operations operations(ProcessControls controls) {
     NodeMembership membership = node.membership;
-    var history =
-        new NodeHistory(
+    var recent =
+        new RecentMetrics(
             controls.node(), node.runtime, node.cluster, node.board, node.replicas, node.registry);
-    membership.alsoTick(history::tick);
+    membership.alsoTick(recent::tick);
     var top =
         new TopExchange(
             controls.node(),
@@ -140,7 +140,7 @@ record AdminAssembly(
             node.longQueries,
             node.registry),
         node.cache,
-        history,
+        recent,
         top);
   }
 

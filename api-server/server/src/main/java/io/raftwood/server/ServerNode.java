@@ -26,11 +26,11 @@ import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.export.ViewService;
+import io.raftwood.server.history.NodeHistory;
+import io.raftwood.server.history.Replays;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
-import io.raftwood.server.pitr.NodeArchives;
-import io.raftwood.server.pitr.Replays;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
@@ -80,7 +80,7 @@ public final class ServerNode implements AutoCloseable {
   private final LeadershipHandover handover;
   private final NodeFeeds feeds;
   private final BackupViews backups;
-  private final NodeArchives archives;
+  private final NodeHistory archives;
   private final HttpEndpoint http;
   private final NodeFailover failover;
   private final NodeRedis redis;
@@ -110,7 +110,7 @@ public final class ServerNode implements AutoCloseable {
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
     Replays replays = new Replays(node.replicas, node.tablets, backups, NodeBackups::whole);
-    archives = new NodeArchives(config, node.replicas, replays, node.disk::space);
+    archives = new NodeHistory(config, node.replicas, replays, node.disk::space);
     NodeAdmin admin =
         assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms, archives);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));

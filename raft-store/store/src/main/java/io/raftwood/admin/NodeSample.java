@@ -3,7 +3,7 @@ package io.raftwood.admin;
 import java.util.List;
 
 /**
- * The metrics of one node for one step of their history.
+ * The metrics of one node for one step of the last hour.
  *
  * @param second when the step ended by the node's wall clock, since 1970; a multiple of the step
  * @param elections that the node won during the step

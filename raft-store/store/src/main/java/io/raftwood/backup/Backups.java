@@ -13,5 +13,5 @@ public record Backups(
     BackupViews views,
     WriteHolds holds,
     RestoreStore restores,
-    PastViews past,
+    HistoryViews past,
     BackupStatusStore status) {}

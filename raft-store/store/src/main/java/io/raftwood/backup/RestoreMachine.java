@@ -9,8 +9,8 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -66,12 +66,12 @@ public final class RestoreMachine implements Machine {
   }
 
   @Override
-  public DryRun dryRun(Bytes command) {
+  public Prefetch prefetch(Bytes command) {
     return RestoreCommand.decode(command) instanceof RestoreCommand.Put put
-        ? DryRun.firstThenEach(
+        ? Prefetch.firstThenEach(
             archive(put.family()).units(put.rule(), put.items()),
             (scratch, unit) -> archive(put.family()).putUnit(scratch, put.rule(), unit))
-        : DryRun.NONE;
+        : Prefetch.NONE;
   }
 
   @Override

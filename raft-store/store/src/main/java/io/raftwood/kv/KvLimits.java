@@ -59,7 +59,7 @@ public final class KvLimits {
   /** The number of Redis databases. HTTP has the keys of database 0. */
   public static final int DATABASES = 16;
 
-  /** A flush reports up to so many keys one by one: about what a watch history holds. */
+  /** A flush reports up to so many keys one by one: about what a watch buffer holds. */
   public static final int FLUSH_EVENTS_MAX = 100_000;
 
   private KvLimits() {}

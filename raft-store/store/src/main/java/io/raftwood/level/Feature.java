@@ -69,7 +69,7 @@ public enum Feature {
   READ_INDEX_CLOCK(6),
   /** Nodes report the progress of snapshot copies. */
   COPY_REPORTS(6),
-  /** Nodes exchange their history of metrics. */
+  /** Nodes exchange their recent metrics. */
   SAMPLE_EXCHANGE(6),
 
   /** The {@linkplain LevelLimits#RELEASE_1_1 limits and prices} for backlogs of jobs. */

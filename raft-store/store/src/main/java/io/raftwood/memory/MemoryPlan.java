@@ -32,11 +32,11 @@ public enum MemoryPlan {
   SCRIPT_TEXTS(Scope.NODE, 1),
   COMPILED_SCRIPTS(Scope.NODE, 16),
   TREE_CACHE(Scope.NODE, 64),
-  WATCH_HISTORY(Scope.NODE, 32),
-  /** One setting sizes both histories. */
-  MIRRORED_HISTORY(Scope.NODE, WATCH_HISTORY::bytes),
-  EVENT_HISTORY(Scope.NODE, 16),
-  /** With the smallest history, enough for the events of any commit. */
+  WATCH_BUFFER(Scope.NODE, 32),
+  /** One setting sizes both buffers. */
+  MIRRORED_BUFFER(Scope.NODE, WATCH_BUFFER::bytes),
+  EVENT_BUFFER(Scope.NODE, 16),
+  /** With the smallest buffer, enough for the events of any commit. */
   UNREAD_EVENTS(Scope.NODE, 32),
   WATCHED_NAMES(Scope.NODE, 16),
   PIPELINED_COMMANDS(Scope.NODE, 16),
@@ -63,8 +63,8 @@ public enum MemoryPlan {
   private static final long SLOT_BYTES = 320 * MIB;
 
   /**
-   * The smallest heap, without the histories of changes and events: a slot for the largest entry,
-   * and room for the caches.
+   * The smallest heap, without the buffers of changes and events: a slot for the largest entry, and
+   * room for the caches.
    */
   public static final long BASE_HEAP_BYTES = SLOT_BYTES + 96 * MIB;
 
@@ -119,7 +119,7 @@ public enum MemoryPlan {
     return heap + Math.max(384 * MIB, heap / 5);
   }
 
-  /** The caches and histories that any steady load fills. */
+  /** The caches and buffers that any steady load fills. */
   static long resident(long heap) {
     return Stream.of(
             ROW_CACHE,
@@ -127,8 +127,8 @@ public enum MemoryPlan {
             UNWRITTEN_ROWS,
             APPLY_WINDOWS,
             SCRIPT_TEXTS,
-            WATCH_HISTORY,
-            EVENT_HISTORY)
+            WATCH_BUFFER,
+            EVENT_BUFFER)
         .mapToLong(budget -> budget.bytes(heap))
         .sum();
   }

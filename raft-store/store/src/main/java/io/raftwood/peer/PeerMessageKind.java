@@ -38,7 +38,7 @@ public enum PeerMessageKind {
   GUARD_FLUSH(35),
   /** The sizes of limited databases in the groups that the sender leads, and its recent reads. */
   DATABASE_USAGE(109),
-  /** The history of metrics that the receiver keeps. */
+  /** The recent metrics that the receiver keeps. */
   SAMPLES(30),
   /** Whether the receiver's clients still use some old passwords. */
   PASSWORD_USE(119),

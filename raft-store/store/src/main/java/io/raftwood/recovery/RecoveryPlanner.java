@@ -62,7 +62,7 @@ public final class RecoveryPlanner {
    * @throws RecoveryRefusedException when it is not needed or cannot be made
    */
   public static RecoveryPlan plan(List<SurvivorState> survivors, Supplier<String> randomIds) {
-    ClusterMap map = SplitHistory.completed(newestMap(survivors), survivors);
+    ClusterMap map = SplitTraces.completed(newestMap(survivors), survivors);
     RecoveryPlanner planner = new RecoveryPlanner(survivors, map);
     planner.requireMembers();
     List<GroupRecord> groups =

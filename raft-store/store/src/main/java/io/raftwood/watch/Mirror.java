@@ -57,7 +57,7 @@ final class Mirror {
   void follow() {
     ChangeRequest question =
         begun
-            ? new ChangeRequest.Read(group, fetched, others.history().all(), PAGE_BYTES)
+            ? new ChangeRequest.Read(group, fetched, others.kind().all(), PAGE_BYTES)
             : new ChangeRequest.End(group);
     boolean anyWillDo = quiet < QUIET_REPLIES && (quiet == 0 || !awaits());
     others
@@ -82,7 +82,7 @@ final class Mirror {
 
   /** Whether to long-poll instead of polling at short intervals. */
   private boolean awaits() {
-    return others.history() == History.EVENTS;
+    return others.kind() == RingKind.EVENTS;
   }
 
   void close() {

@@ -48,7 +48,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   /** Pages in flight from other nodes; one can have a name of 2 MiB. */
   private static final int FETCHES_MAX = 16;
 
-  private final History history;
+  private final RingKind kind;
   private final ChangeHosts hosts;
   private final Supplier<Optional<ClusterMap>> cluster;
   private final Function<String, Optional<ChangeSource>> replicas;
@@ -76,7 +76,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       PeerTransport transport,
       long bytes) {
     this(
-        History.RECORDS,
+        RingKind.RECORDS,
         hosts,
         cluster,
         replicas,
@@ -98,7 +98,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       SharedBudget budget) {
     NodeChanges events =
         new NodeChanges(
-            History.EVENTS, hosts, cluster, replicas, transport, any -> budget.newRing());
+            RingKind.EVENTS, hosts, cluster, replicas, transport, any -> budget.newRing());
     var unused =
         events.thread.scheduleWithFixedDelay(
             budget::trim, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -106,24 +106,24 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   private NodeChanges(
-      History history,
+      RingKind kind,
       ChangeHosts hosts,
       Supplier<Optional<ClusterMap>> cluster,
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       Function<IntSupplier, ChangeRing> newMirrorRing) {
-    this.history = history;
+    this.kind = kind;
     this.hosts = hosts;
     this.cluster = cluster;
     this.replicas = replicas;
     // Discards tasks after shutdown: the apply thread still signals changes while the node stops.
     this.thread =
         new ScheduledThreadPoolExecutor(
-            1, Daemons.named(history.thread()), new ThreadPoolExecutor.DiscardPolicy());
-    this.others = new RemoteChanges(history, transport, this::addresses);
+            1, Daemons.named(kind.thread()), new ThreadPoolExecutor.DiscardPolicy());
+    this.others = new RemoteChanges(kind, transport, this::addresses);
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
-    this.waker = new WatchNotifier(() -> rings(this::ring), thread, history.pause());
+    this.waker = new WatchNotifier(() -> rings(this::ring), thread, kind.pause());
     thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -157,7 +157,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   private Map<String, ChangeRing> rings(Function<String, Optional<ChangeRing>> find) {
     Map<String, ChangeRing> rings = new HashMap<>();
-    groups(history.all())
+    groups(kind.all())
         .forEach(group -> find.apply(group).ifPresent(ring -> rings.put(group, ring)));
     return rings;
   }
@@ -182,7 +182,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   private void lookAtGroups() {
-    if (history == History.RECORDS) {
+    if (kind == RingKind.RECORDS) {
       // Events are not refilled: old ones would evict other groups' new ones from the shared
       // budget.
       refill.look(rings(group -> replicas.apply(group).map(ChangeSource::changes)));
@@ -191,7 +191,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       mirrors.follow(List.of());
       return;
     }
-    List<String> groups = groups(history.all());
+    List<String> groups = groups(kind.all());
     mirrors.follow(groups.stream().filter(group -> replica(group).isEmpty()).toList());
     if (waker.wants(ChangeKind.OBJECT)) {
       groups.forEach(this::showInterest);
@@ -311,7 +311,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   public Watcher watch(ChangeFilter filter, Runnable wake) {
     boolean first = !waker.isWatched();
     if (first) {
-      known = groups(history.all());
+      known = groups(kind.all());
     }
     Subscription subscription = new Subscription(filter, wake);
     waker.add(subscription);

@@ -17,19 +17,18 @@ import java.util.function.Predicate;
 final class RemoteChanges {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  private final History history;
+  private final RingKind kind;
   private final PeerTransport transport;
   private final Function<String, List<NodeAddress>> hosts;
 
-  RemoteChanges(
-      History history, PeerTransport transport, Function<String, List<NodeAddress>> hosts) {
-    this.history = history;
+  RemoteChanges(RingKind kind, PeerTransport transport, Function<String, List<NodeAddress>> hosts) {
+    this.kind = kind;
     this.transport = transport;
     this.hosts = hosts;
   }
 
-  History history() {
-    return history;
+  RingKind kind() {
+    return kind;
   }
 
   boolean any(String group) {
@@ -62,7 +61,7 @@ final class RemoteChanges {
             .orElseGet(() -> CompletableFuture.failedFuture(unavailable()));
       }
       return transport
-          .call(left.get(0), history.message(), question.encode(), PATIENCE)
+          .call(left.get(0), kind.message(), question.encode(), PATIENCE)
           .thenApply(ChangeReply::decode)
           .exceptionally(failure -> new ChangeReply.NotHere())
           .thenCompose(reply -> take(reply, left));

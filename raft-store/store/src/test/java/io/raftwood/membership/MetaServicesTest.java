@@ -21,7 +21,7 @@ import io.raftwood.membership.meta.ClusterCommandReply;
 import io.raftwood.membership.meta.ClusterCommandService;
 import io.raftwood.membership.meta.ClusterCommands;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.meta.ClusterMapFollower;
+import io.raftwood.membership.meta.ClusterMapUpdater;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
@@ -45,7 +45,7 @@ class MetaServicesTest {
   private final FakeReplica meta = new FakeReplica(ClusterMap.META_GROUP);
   private final FakeReplica follower = new FakeReplica(ClusterMap.META_GROUP);
   private final ClusterDirectory directory = new ClusterDirectory();
-  private final ClusterMapFollower watch = new ClusterMapFollower(meta, FORMATION, directory);
+  private final ClusterMapUpdater watch = new ClusterMapUpdater(meta, FORMATION, directory);
 
   @Test
   void theMetaLeaderFoundsTheClusterOnceAndKeepsTheDirectoryUp() {

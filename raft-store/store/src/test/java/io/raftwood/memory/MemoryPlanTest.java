@@ -20,8 +20,8 @@ class MemoryPlanTest {
   private static final Path BUDGETS = Checkout.path("docs/internals/resources.md");
   private static final long SMALLEST_HEAP =
       MemoryPlan.BASE_HEAP_BYTES
-          + MemoryPlan.WATCH_HISTORY.bytes()
-          + MemoryPlan.EVENT_HISTORY.bytes();
+          + MemoryPlan.WATCH_BUFFER.bytes()
+          + MemoryPlan.EVENT_BUFFER.bytes();
   private static final long[] HEAPS =
       LongStream.rangeClosed(SMALLEST_HEAP / MIB, 32 << 10).map(mib -> mib * MIB).toArray();
 

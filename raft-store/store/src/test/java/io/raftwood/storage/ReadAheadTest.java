@@ -8,8 +8,8 @@ import io.raftwood.fixtures.WatchedView;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.MeteredBatch;
+import io.raftwood.raft.machine.Prefetch;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -112,10 +112,10 @@ class ReadAheadTest {
 
   @ParameterizedTest
   @CsvSource({"1, 2", "1000, 14", "50000, 256"})
-  void endlessDryRunsAreBoundedSinglyAndTogether(int runs, long mibMax) {
+  void endlessPrefetchesAreBoundedSinglyAndTogether(int runs, long mibMax) {
     AtomicLong work = new AtomicLong();
     StorageView base = applyView();
-    DryRun.each(
+    Prefetch.each(
             Collections.nCopies(runs, 1024),
             (scratch, steps) -> {
               while (true) {
@@ -131,7 +131,7 @@ class ReadAheadTest {
   @Test
   void aFirstPartThatExceedsItsLimitLetsTheOthersRun() {
     StorageView base = applyView();
-    DryRun.firstThenEach(
+    Prefetch.firstThenEach(
             List.of(0, 1, 2),
             (scratch, part) -> {
               scratch.batch().get(key(part));

@@ -55,7 +55,7 @@ class TransactionEndsTest {
     transact(Feature.CHANGE_MARKS.level(), "a2", "a3");
     RemoteChanges others =
         new RemoteChanges(
-            History.RECORDS,
+            RingKind.RECORDS,
             nodes,
             group -> FakeNodes.map().nodes().stream().limit(3).map(NodeRecord::raft).toList());
     ChangeRing copy = new ChangeRing(() -> 1 << 20);

@@ -1,7 +1,7 @@
 package io.raftwood.cli.backup;
 
 import com.alibaba.fastjson2.JSON;
-import io.raftwood.backup.PastViews;
+import io.raftwood.backup.HistoryViews;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CommandSession;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param nodes by name, those that have responded
  * @param silent the nodes that have not
  */
-record ClusterWindows(Map<String, PastViews.Kept> nodes, Set<String> silent) {
+record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) {
   private static final Duration WAIT = Duration.ofSeconds(5);
 
   /** Asks all nodes, and fails if none keeps history. One of an older version keeps none. */
@@ -44,7 +44,7 @@ record ClusterWindows(Map<String, PastViews.Kept> nodes, Set<String> silent) {
             (node, endpoint) -> {
               ApiResponse response = responses.get(endpoint);
               if (response != null && response.ok()) {
-                found.nodes.put(node, JSON.parseObject(response.text(), PastViews.Kept.class));
+                found.nodes.put(node, JSON.parseObject(response.text(), HistoryViews.Kept.class));
               } else if (response == null || !response.errorToken().equals("unknown-path")) {
                 found.silent.add(node);
               }

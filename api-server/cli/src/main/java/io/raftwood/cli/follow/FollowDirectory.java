@@ -12,7 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** A follower's files. Its lock admits one process, which another can ask to finish. */
+/**
+ * The files of {@code import --follow}. Its lock admits one process, which another can ask to
+ * finish.
+ */
 public final class FollowDirectory implements AutoCloseable {
   private static final String LOCK = "lock";
   private static final String FINISH = "finish";

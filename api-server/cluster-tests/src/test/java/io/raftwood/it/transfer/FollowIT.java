@@ -119,7 +119,7 @@ class FollowIT {
               + key);
     }
 
-    assertThat(redis.importing(5, ALL)).contains("another follower");
+    assertThat(redis.importing(5, ALL)).contains("another import");
     finishAndVerify();
     assertThat(follower.join())
         .contains("following: offset", "caught up")

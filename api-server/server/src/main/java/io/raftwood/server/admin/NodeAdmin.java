@@ -35,8 +35,8 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.TestFault;
-import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.samples.RecentMetrics;
 import io.raftwood.top.ClusterTop;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class NodeAdmin implements ClusterAdmin {
    * @param controls of this process
    * @param time of the groups
    * @param cache its state, and its reset
-   * @param history of the metrics
+   * @param recent the last hour of metrics
    */
   public record Operations(
       OperatorChanges changes,
@@ -104,7 +104,7 @@ public final class NodeAdmin implements ClusterAdmin {
       NodeControls controls,
       TimeAdmin time,
       CacheAdmin cache,
-      NodeHistory history,
+      RecentMetrics recent,
       ClusterTop top) {}
 
   /**
@@ -167,7 +167,7 @@ public final class NodeAdmin implements ClusterAdmin {
 
   @Override
   public List<NodeSample> samples() {
-    return operations.history().samples();
+    return operations.recent().samples();
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class ConfigLoader {
           WatchConfig.MEMORY,
           (limitMib - 384) / 16,
           8,
-          MemoryPlan.WATCH_HISTORY.bytes() / Units.MIB);
+          MemoryPlan.WATCH_BUFFER.bytes() / Units.MIB);
     }
   }
 

@@ -13,8 +13,8 @@ public record WatchConfig(SettingValues values) {
       SECTION.add(
           "watch.memory",
           SettingTypes.bytes(MIB, 64 * GIB),
-          MemoryPlan.WATCH_HISTORY.bytes() / MIB + "MiB",
-          "Java heap for the change history, shared equally by the groups. A watcher can resume"
+          MemoryPlan.WATCH_BUFFER.bytes() / MIB + "MiB",
+          "Java heap for the watch buffer, shared equally by the groups. A watcher can resume"
               + " as far back as it reaches: about 100,000 changes with names and values of 100"
               + " bytes.");
 
@@ -26,7 +26,7 @@ public record WatchConfig(SettingValues values) {
       SECTION.add(
           "watch.event-memory",
           SettingTypes.bytes(16 * MIB, 64 * GIB),
-          MemoryPlan.EVENT_HISTORY.bytes() / MIB + "MiB",
+          MemoryPlan.EVENT_BUFFER.bytes() / MIB + "MiB",
           "Java heap for the newest published messages and events of Redis keys, of all groups"
               + " together: about 200,000 events with keys of 30 bytes.");
 

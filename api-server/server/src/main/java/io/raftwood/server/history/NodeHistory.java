@@ -1,174 +1,196 @@
 package io.raftwood.server.history;
 
+import com.alipay.sofa.jraft.Status;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.admin.NodeSample;
-import io.raftwood.admin.NodeSample.Election;
-import io.raftwood.admin.NodeSample.Gauges;
-import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.GroupRecord;
+import io.raftwood.backup.HistoryViews;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.kv.row.Databases;
-import io.raftwood.level.Feature;
-import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.report.StatusBoard;
-import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.RecoveryTarget;
+import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.jraft.JRaftGroup;
-import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.raft.jraft.history.ReplicaHistory;
+import io.raftwood.server.config.HistoryConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.disk.DiskMeter;
 import io.raftwood.server.replica.ReplicaHost;
-import io.raftwood.storage.StorageView;
-import io.raftwood.storage.TabletClosedException;
-import io.raftwood.storage.TabletStats;
-import java.time.Instant;
-import java.util.ArrayList;
+import io.raftwood.server.settings.ConfigTranslation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The metrics history: samples this node once a step, and collects the other nodes' samples. */
-public final class NodeHistory {
+/** The history of a node's replicas. With history off it starts no thread. Thread-safe. */
+public final class NodeHistory implements HistoryViews, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeHistory.class);
+  private static final long TICK_MILLIS = 250;
 
-  private final String self;
-  private final ClusterDirectory cluster;
-  private final StatusBoard board;
+  /** A round looks at every file, so the next one waits this many times as long as it took. */
+  private static final int PAUSE_FACTOR = 100;
+
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+  private static final Duration SNAPSHOT_PAUSE = Duration.ofSeconds(5);
+
+  private final HistoryConfig config;
   private final ReplicaHost replicas;
-  private final RegistryReader metrics;
-  private final SampleStore store = new SampleStore(NodeHistory::now);
-  private final SampleExchange exchange;
-  private final AtomicBoolean sampling = new AtomicBoolean();
+  private final Replays replays;
+  private final Supplier<DiskSpace> space;
+  private final LongSupplier ampleBytes;
+  private final HistoryBudget budget;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("history-keeper"));
+  private final Map<String, Deadline> nextSnapshot = new HashMap<>();
+  private Deadline nextRound = Deadline.after(Duration.ZERO);
+  private boolean failing;
+  private volatile Map<String, List<RecoveryWindow>> lastWindows = Map.of();
 
-  // Confined to the ticker thread.
-  private final List<Election> won = new ArrayList<>();
-  private Map<String, Long> ledTerms = Map.of();
-  private long sampled = step(now());
-  private long fetched;
-
-  /** Serves other nodes from now on. */
+  /** {@code space} is the level of the data directory's disk. */
   public NodeHistory(
-      String self,
-      JRaftRuntime runtime,
-      ClusterDirectory cluster,
-      StatusBoard board,
-      ReplicaHost replicas,
-      PrometheusRegistry registry) {
-    this.self = self;
-    this.cluster = cluster;
-    this.board = board;
+      ServerConfig server, ReplicaHost replicas, Replays replays, Supplier<DiskSpace> space) {
+    config = server.history();
     this.replicas = replicas;
-    metrics = new RegistryReader(registry, System::nanoTime);
-    exchange = new SampleExchange(self, store, cluster::map, runtime.transport());
-    runtime.serve(PeerMessageKind.SAMPLES, exchange);
+    this.replays = replays;
+    this.space = space;
+    budget = new HistoryBudget(config.retention(), config.maxBytes());
+    DiskThresholds thresholds = ConfigTranslation.thresholds(server.disk());
+    DiskMeter meter = DiskMeter.eager(server.node().dataDir(), thresholds.quotaBytes() > 0);
+    ampleBytes = () -> meter.get().map(thresholds::ampleBytes).orElse(Long.MAX_VALUE);
   }
 
-  /** The samples of all nodes, oldest first. Thread-safe. */
-  public List<NodeSample> samples() {
-    return store.settled();
-  }
-
-  /** To be called twice a second, on one thread. Does not block. */
-  public void tick() {
-    long now = now();
-    long step = step(now);
-    noteElections(now);
-    if (step != sampled && sampling.compareAndSet(false, true)) {
-      sampled = step;
-      List<Election> elections = List.copyOf(won);
-      won.clear();
-      // Reading sizes may wait for the disk, and shared pools are full when the charts matter most.
-      Daemons.start("metrics-sample", () -> sample(step, elections));
-    }
-    // A second into the step, the others have taken their samples.
-    if (step != fetched && now > step && Feature.SAMPLE_EXCHANGE.isEnabledAt(level())) {
-      fetched = step;
-      cluster.map().ifPresent(exchange::fetch);
+  /** Begins to keep the history within its limits, and to export its metrics, if it is on. */
+  public void start(PrometheusRegistry registry) {
+    if (config.enabled()) {
+      register(registry);
+      var unused = thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private int level() {
-    return replicas.replica(ClusterMap.META_GROUP).map(JRaftGroup::level).orElse(0);
-  }
-
-  private void noteElections(long now) {
-    Map<String, Long> terms =
-        replicas.statuses().stream()
-            .filter(status -> status.role() == ReplicaStatus.Role.LEADER)
-            .collect(Collectors.toMap(ReplicaStatus::group, ReplicaStatus::term));
-    terms.forEach(
-        (group, term) -> {
-          if (!term.equals(ledTerms.get(group)) && won.size() < NodeSample.ELECTIONS_MAX) {
-            won.add(new Election(now, group, term));
-          }
-        });
-    ledTerms = terms;
-  }
-
-  private void sample(long step, List<Election> elections) {
+  private void tick() {
     try {
-      store.add(List.of(new NodeSample(self, step, metrics.traffic(), gauges(), elections)));
-    } catch (RuntimeException e) {
-      LOG.warn("the history of metrics lacks a sample", e);
-    } finally {
-      sampling.set(false);
-    }
-  }
-
-  private Gauges gauges() {
-    long bytes = 0;
-    long keys = 0;
-    long slots = 0;
-    for (GroupRecord group : cluster.map().map(ClusterMap::groups).orElse(List.of())) {
-      JRaftGroup replica = replicas.replica(group.name()).orElse(null);
-      if (replica == null || group.firstSlot() == group.endSlot()) {
-        continue;
-      }
-      try {
-        TabletStats size = replica.figures();
-        bytes += size.diskBytes() + size.memtableBytes();
-        if (replica.status().role() == ReplicaStatus.Role.LEADER) {
-          keys += replica.read(NodeHistory::keys);
-          slots += group.endSlot() - group.firstSlot();
+      if (space.get() != DiskSpace.AMPLE) {
+        replays.keepWithin(0);
+        budget.suspend(histories().values());
+      } else {
+        requestBases();
+        if (!nextRound.passed()) {
+          return;
         }
-      } catch (TabletClosedException e) {
-        // The replica has just stopped.
+        round();
+      }
+      lastWindows = kept().groups();
+      failing = false;
+    } catch (IOException | RuntimeException e) {
+      // One round fails if a replica is deleted meanwhile.
+      if (failing) {
+        budget.raise("cannot be maintained: " + e);
+      }
+      LOG.debug("a round of history failed", e);
+      failing = true;
+    }
+  }
+
+  private void round() throws IOException {
+    long began = System.nanoTime();
+    if (replays.isBusy()) {
+      // Dropping now could take away the very moment that is being recovered.
+      replays.keepWithin(ampleBytes.getAsLong());
+      budget.measure(histories().values());
+    } else {
+      budget.enforce(histories().values(), ampleBytes);
+    }
+    nextRound =
+        Deadline.after(
+            Duration.ofNanos(
+                Math.min(PAUSE_MAX.toNanos(), PAUSE_FACTOR * (System.nanoTime() - began))));
+  }
+
+  /** A quiet group takes no snapshots by itself, so its history would neither begin nor expire. */
+  private void requestBases() {
+    Duration interval = config.retention().dividedBy(HistoryBudget.BASES);
+    for (JRaftGroup replica : replicas.replicas()) {
+      Deadline next = nextSnapshot.get(replica.group());
+      Optional<ReplicaHistory> history = replica.snapshots().history();
+      if (history.isPresent() && (next == null || next.passed()) && history.get().hasBegun()) {
+        nextSnapshot.put(replica.group(), Deadline.after(SNAPSHOT_PAUSE));
+        if (history.get().wantsBase(interval)) {
+          replica.snapshots().request();
+        }
       }
     }
-    return new Gauges(
-        lag(),
-        bytes,
-        keys,
-        slots,
-        metrics.gauge("raftwood_http_connections"),
-        metrics.gauge("raftwood_redis_connections"),
-        metrics.gauge("raftwood_certificate_end_timestamp_seconds"));
   }
 
-  private static long keys(StorageView group) {
-    return Databases.used(group).stream().mapToLong(db -> Databases.size(db, group)).sum();
-  }
-
-  /** A replica that is cut off or far behind does not know the commit index: others report it. */
-  private long lag() {
-    Map<String, Long> committed =
-        board.replicas().stream()
-            .map(report -> report.status())
-            .collect(Collectors.toMap(ReplicaStatus::group, ReplicaStatus::commitIndex, Math::max));
-    long lag = 0;
-    for (ReplicaStatus own : replicas.statuses()) {
-      long commit = Math.max(own.commitIndex(), committed.getOrDefault(own.group(), 0L));
-      lag = Math.max(lag, commit - own.appliedIndex());
+  private Map<String, ReplicaHistory> histories() {
+    Map<String, ReplicaHistory> histories = new TreeMap<>();
+    for (JRaftGroup replica : replicas.replicas()) {
+      replica.snapshots().history().ifPresent(history -> histories.put(replica.group(), history));
     }
-    return lag;
+    return histories;
   }
 
-  private static long step(long second) {
-    return second - second % NodeSample.STEP_SECONDS;
+  @Override
+  public Kept kept() {
+    Map<String, List<RecoveryWindow>> windows = new TreeMap<>();
+    histories().forEach((group, history) -> windows.put(group, history.windows()));
+    return new Kept(config.retention().toMillis(), config.maxBytes(), budget.bytes(), windows);
   }
 
-  private static long now() {
-    return Instant.now().getEpochSecond();
+  @Override
+  public CompletableFuture<Status> replay(String backup, String group, RecoveryTarget target) {
+    return replays.poll(backup, group, target);
+  }
+
+  /** Why history is missing, or was cut short lately. */
+  public Optional<String> alarm() {
+    return replicas.replicas().stream()
+        .filter(one -> one.directory().keepsHistory() && one.snapshots().history().isEmpty())
+        .map(JRaftGroup::group)
+        .sorted()
+        .reduce((some, next) -> some + ", " + next)
+        .map(groups -> "cannot be opened for " + groups + "; the node's log says why")
+        .or(budget::alarm);
+  }
+
+  private void register(PrometheusRegistry registry) {
+    GaugeWithCallback.builder()
+        .name("raftwood_history_reach_seconds")
+        .help("How far back this replica's history reaches without a gap.")
+        .labelNames("group")
+        .callback(
+            gauge -> lastWindows.forEach((group, windows) -> gauge.call(reach(windows), group)))
+        .register(registry);
+    GaugeWithCallback.builder()
+        .name("raftwood_history_bytes")
+        .help("Size of the files that only history holds.")
+        .callback(gauge -> gauge.call(budget.bytes()))
+        .register(registry);
+  }
+
+  private static double reach(List<RecoveryWindow> windows) {
+    long now = System.currentTimeMillis();
+    return windows.stream()
+        .filter(RecoveryWindow::open)
+        .mapToDouble(window -> (Math.max(now, window.toMillis()) - window.fromMillis()) / 1000.0)
+        .sum();
+  }
+
+  /** Waits for the replay and the round in progress. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    replays.close();
+    Deadline.after(PAUSE_MAX).await(thread::isTerminated);
   }
 }

@@ -1,2 +1,4 @@
-/** What nodes remember and tell each other: an hour of metrics, and a minute of requests. */
+/**
+ * Point-in-time recovery on a node: the limits of its replicas' history, and replays for backups.
+ */
 package io.raftwood.server.history;

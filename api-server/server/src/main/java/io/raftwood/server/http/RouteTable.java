@@ -18,11 +18,11 @@ import io.raftwood.server.http.admin.GrowthHandler;
 import io.raftwood.server.http.admin.GuardHandler;
 import io.raftwood.server.http.admin.HashTagsHandler;
 import io.raftwood.server.http.admin.HealthHandler;
-import io.raftwood.server.http.admin.HistoryHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
 import io.raftwood.server.http.admin.LevelHandler;
 import io.raftwood.server.http.admin.NodeControlHandler;
 import io.raftwood.server.http.admin.PlacementHandler;
+import io.raftwood.server.http.admin.RecentMetricsHandler;
 import io.raftwood.server.http.admin.RestoreHandler;
 import io.raftwood.server.http.admin.ServiceHandler;
 import io.raftwood.server.http.admin.SlotTableHandler;
@@ -149,7 +149,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new GrowthHandler(admin).routes(),
         new CertificateHandler(admin).routes(),
         new NodeControlHandler(admin.controls()).routes(),
-        new HistoryHandler(admin, longReads).routes(),
+        new RecentMetricsHandler(admin, longReads).routes(),
         new BackupHandler(stores.backups(), longReads).routes(),
         new BackupStatusHandler(stores.backups().status(), longReads).routes(),
         new RestoreHandler(stores.backups().restores(), admin, longReads).routes(),

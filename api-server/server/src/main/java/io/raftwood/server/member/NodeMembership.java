@@ -22,7 +22,7 @@ import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.meta.ClusterCommandService;
 import io.raftwood.membership.meta.ClusterCommands;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.meta.ClusterMapFollower;
+import io.raftwood.membership.meta.ClusterMapUpdater;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.CensusTaker;
@@ -276,8 +276,8 @@ public final class NodeMembership implements AutoCloseable {
     member.map().ifPresent(cluster::offer);
     replicas.start(ClusterMap.META_GROUP, member);
     JRaftGroup replica = replicas.replica(ClusterMap.META_GROUP).orElseThrow();
-    ClusterMapFollower watch =
-        new ClusterMapFollower(replica, self.formation().orElseThrow(), cluster);
+    ClusterMapUpdater watch =
+        new ClusterMapUpdater(replica, self.formation().orElseThrow(), cluster);
     watch.tick();
     cluster.offer(member.initialMap());
     cluster.onChange(map -> follow(member));

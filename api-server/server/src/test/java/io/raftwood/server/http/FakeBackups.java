@@ -6,7 +6,7 @@ import io.raftwood.backup.BackupStatus;
 import io.raftwood.backup.BackupStatusStore;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
-import io.raftwood.backup.PastViews;
+import io.raftwood.backup.HistoryViews;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.RestoreMachine;
 import io.raftwood.backup.WriteHolds;
@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One group, data-0, in memory, with the real machines and without Raft. Thread-safe. */
-final class FakeBackups implements ReplicatedRestoreStore.Client, PastViews, BackupStatusStore {
+final class FakeBackups implements ReplicatedRestoreStore.Client, HistoryViews, BackupStatusStore {
   private static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   final InMemoryTablet tablet = new InMemoryTablet("data-0");

@@ -15,9 +15,9 @@ import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
@@ -230,23 +230,25 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   @Override
-  public DryRun dryRun(Bytes command) {
-    return dryRun(
-        AllowanceCodec.unmarked(command), write -> RedisDryRuns.of(RedisWriteCodec.decode(write)));
+  public Prefetch prefetch(Bytes command) {
+    return prefetch(
+        AllowanceCodec.unmarked(command),
+        write -> RedisPrefetches.of(RedisWriteCodec.decode(write)));
   }
 
-  private static DryRun dryRun(Bytes payload, Function<Bytes, DryRun> ofRecord) {
+  private static Prefetch prefetch(Bytes payload, Function<Bytes, Prefetch> ofRecord) {
     if (InvocationCodec.isInvocation(payload)) {
       Invocation invocation = InvocationCodec.decode(payload);
-      return scratch -> RedisDryRuns.of(spec(invocation, scratch.level()), invocation).run(scratch);
+      return scratch ->
+          RedisPrefetches.of(spec(invocation, scratch.level()), invocation).run(scratch);
     }
     Wrapped inner = unwrap(payload);
-    return RedisDryRuns.in(inner.database(), ofRecord.apply(inner.payload()));
+    return RedisPrefetches.in(inner.database(), ofRecord.apply(inner.payload()));
   }
 
   @Override
-  public DryRun dryRunOfQuery(Bytes query) {
-    return dryRun(query, read -> RedisDryRuns.of(RedisReadCodec.decode(read)));
+  public Prefetch prefetchOfQuery(Bytes query) {
+    return prefetch(query, read -> RedisPrefetches.of(RedisReadCodec.decode(read)));
   }
 
   @Override

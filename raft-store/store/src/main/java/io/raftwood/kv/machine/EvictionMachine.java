@@ -14,8 +14,8 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 
 /** Applies an {@link Eviction}. It knows no sizes, so no estimate decides an outcome. Stateless. */
@@ -92,9 +92,9 @@ public final class EvictionMachine implements Machine {
   }
 
   @Override
-  public DryRun dryRun(Bytes command) {
+  public Prefetch prefetch(Bytes command) {
     Eviction eviction = decode(command);
-    return DryRun.each(eviction.victims(), EvictionMachine::evict)
+    return Prefetch.each(eviction.victims(), EvictionMachine::evict)
         .in(group -> Databases.in(eviction.database(), group));
   }
 

@@ -5,7 +5,7 @@ import io.raftwood.kv.object.PurgeBudget;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.storage.KeyRange;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +62,7 @@ record GroupPurge(ApplyContext context, IntConsumer expired) {
   }
 
   private void readAhead(int database, KeyRange due, int limit) {
-    DryRun.eachKey(
+    Prefetch.eachKey(
             due,
             limit,
             (scratch, key) ->

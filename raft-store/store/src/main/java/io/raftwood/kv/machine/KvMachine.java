@@ -16,7 +16,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.DryRun;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
@@ -70,13 +70,13 @@ public final class KvMachine implements TransactionalMachine {
         .map(RecordLocation.isByName(level) ? RowKeys::named : RowKeys::record);
   }
 
-  /** A purge announces its own dry runs, once it knows where it begins. */
+  /** A purge announces its own prefetches, once it knows where it begins. */
   @Override
-  public DryRun dryRun(Bytes command) {
+  public Prefetch prefetch(Bytes command) {
     KvCommand decoded = KvCommandCodec.decode(command);
     return decoded instanceof KvCommand.PurgeExpired
-        ? DryRun.NONE
-        : DryRun.of(scratch -> decoded.dispatch(new RecordWriter(scratch, database -> {})));
+        ? Prefetch.NONE
+        : Prefetch.of(scratch -> decoded.dispatch(new RecordWriter(scratch, database -> {})));
   }
 
   @Override

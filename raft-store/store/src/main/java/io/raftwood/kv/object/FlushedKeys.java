@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Lists the keys that one flush removes, in all its databases as many as a watch history holds. */
+/** Lists the keys that one flush removes, in all its databases as many as a watch buffer holds. */
 final class FlushedKeys {
   /** Less than the smallest ring of events. */
   private static final long BYTES_MAX = 12L << 20;

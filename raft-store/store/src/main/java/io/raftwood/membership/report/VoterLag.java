@@ -31,7 +31,7 @@ public final class VoterLag implements SyncStatus {
   private final LongSupplier nanoClock;
   private final Bounds bounds;
   private final long startNanos;
-  private final Map<String, CommitHistory> commits = new HashMap<>();
+  private final Map<String, RecentCommits> commits = new HashMap<>();
   private final Map<String, Map<String, MissingEntries>> owed = new HashMap<>();
   private volatile Map<String, List<String>> laggingByGroup = Map.of();
   private volatile List<Count> counts = List.of();
@@ -91,8 +91,8 @@ public final class VoterLag implements SyncStatus {
   private List<String> lagging(GroupRecord group) {
     long now = nanoClock.getAsLong();
     OptionalLong commit = commitOf(group.name());
-    CommitHistory history =
-        commits.computeIfAbsent(group.name(), name -> new CommitHistory(bounds.time()));
+    RecentCommits history =
+        commits.computeIfAbsent(group.name(), name -> new RecentCommits(bounds.time()));
     commit.ifPresent(index -> history.add(now, index));
     List<String> lagging = new ArrayList<>();
     for (String node : group.voters()) {

@@ -203,7 +203,7 @@ public final class EntryApplier {
     if (entry.commands().get(0).family() == Family.KERNEL.id()) {
       return applyKernel(batch, entry.commands().get(0), next);
     }
-    new EntryDryRun(machines, entry.commands()).expectIn(kernelContext(batch, next));
+    new EntryPrefetch(machines, entry.commands()).expectIn(kernelContext(batch, next));
     try {
       return applyAll(batch, entry.commands(), next);
     } finally {

@@ -3,8 +3,8 @@ package io.raftwood.raft.jraft;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.jraft.history.ReplicaHistory;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
-import io.raftwood.raft.jraft.pitr.ReplicaArchive;
 import io.raftwood.raft.jraft.request.AppendThreads;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
@@ -32,7 +32,7 @@ final class JRaftNodeHandle {
   private final ChecksummedSnapshots snapshots;
   private final SnapshotTaker snapshotTaker;
   private final IncomingSnapshot incoming;
-  private final Optional<ReplicaArchive> archive;
+  private final Optional<ReplicaHistory> history;
   private volatile long snapshotIndex;
 
   /** What has to be connected before the first entry is written or applied. */
@@ -70,7 +70,7 @@ final class JRaftNodeHandle {
     node = new ReplicaNode(groupId, self, role.time()::settled);
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
     factory.onLargeEntryWritten(hooks.largeEntryWritten);
-    archive = openArchive(spec, state, files, factory, hooks.contained);
+    history = openHistory(spec, state, files, factory, hooks.contained);
     node.start(
         factory.options(
             spec,
@@ -109,26 +109,26 @@ final class JRaftNodeHandle {
     return spec.group() + "-" + digits.substring(0, Math.min(CLUSTER_ID_DIGITS, digits.length()));
   }
 
-  private static Optional<ReplicaArchive> openArchive(
+  private static Optional<ReplicaHistory> openHistory(
       ReplicaSpec spec,
       ReplicaState state,
       SnapshotFiles files,
       NodeOptionsFactory factory,
       ContainedExceptions contained) {
     ReplicaDirectory directory = spec.directory();
-    Optional<ReplicaArchive> opened =
-        ReplicaArchive.open(directory.history(), directory.keepsHistory(), spec.clusterId(), state);
+    Optional<ReplicaHistory> opened =
+        ReplicaHistory.open(directory.history(), directory.keepsHistory(), spec.clusterId(), state);
     opened.ifPresent(
-        archive -> {
-          files.reportTo(archive);
-          factory.onLogCreated(archive::attach);
-          contained.onSuspect(archive::endBefore);
+        history -> {
+          files.reportTo(history);
+          factory.onLogCreated(history::attach);
+          contained.onSuspect(history::endBefore);
         });
     return opened;
   }
 
-  Optional<ReplicaArchive> archive() {
-    return archive;
+  Optional<ReplicaHistory> history() {
+    return history;
   }
 
   ReplicaNode node() {
@@ -174,7 +174,7 @@ final class JRaftNodeHandle {
       LOG.warn("{}: interrupted while it stopped", key);
     }
     appendThreads.stop(key);
-    archive.ifPresent(ReplicaArchive::close);
+    history.ifPresent(ReplicaHistory::close);
     // Unregistered last: the node can vote until it has stopped.
     guard.unregister(key);
   }

@@ -5,9 +5,9 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SnapshotSettings;
+import io.raftwood.raft.jraft.history.ReplicaHistory;
 import io.raftwood.raft.jraft.patch.PatchedLog;
 import io.raftwood.raft.jraft.patch.RetainedLog;
-import io.raftwood.raft.jraft.pitr.ReplicaArchive;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
 import io.raftwood.raft.jraft.snapshot.SnapshotScrub;
@@ -102,8 +102,8 @@ public final class ReplicaSnapshots {
   }
 
   /** The replica's history, if it keeps one. */
-  public Optional<ReplicaArchive> archive() {
-    return handle.archive();
+  public Optional<ReplicaHistory> history() {
+    return handle.history();
   }
 
   /** Asks for a snapshot, which is taken once no copy or audit postpones it. */

@@ -96,8 +96,8 @@ public interface Machine {
   }
 
   /** What reads the rows that {@code command} will need. Asked from any thread; may throw. */
-  default DryRun dryRun(Bytes command) {
-    return DryRun.NONE;
+  default Prefetch prefetch(Bytes command) {
+    return Prefetch.NONE;
   }
 
   /**

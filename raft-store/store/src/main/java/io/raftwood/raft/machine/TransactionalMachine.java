@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * A state machine whose commands and queries can be parts of a {@link Transaction}. Its methods are
- * called on the apply thread or in a {@link DryRun}, and depend on what they are given and on
+ * called on the apply thread or in a {@link Prefetch}, and depend on what they are given and on
  * nothing else.
  */
 public interface TransactionalMachine extends Machine {
@@ -31,9 +31,9 @@ public interface TransactionalMachine extends Machine {
     return query(context, query);
   }
 
-  /** Like {@link #dryRun}, for a condition or a step that reads. */
-  default DryRun dryRunOfQuery(Bytes query) {
-    return DryRun.of(scratch -> queryWithin(scratch.asQuery(), query));
+  /** Like {@link #prefetch}, for a condition or a step that reads. */
+  default Prefetch prefetchOfQuery(Bytes query) {
+    return Prefetch.of(scratch -> queryWithin(scratch.asQuery(), query));
   }
 
   /** What a condition finds of the record that {@code query} is about; empty if there is none. */

@@ -98,7 +98,7 @@ public final class CommandCosts {
       }
       sum += peek(kind, part.family(), unknown);
     }
-    return sum >= Turns.NANOS;
+    return sum >= FairQueue.TURN_NANOS;
   }
 
   private static List<Command> partsOf(Command command) {
@@ -110,9 +110,9 @@ public final class CommandCosts {
   private synchronized long peek(long kind, int family, Set<Long> unknown) {
     KindCost cost = byKind.get(kind);
     if (cost == null) {
-      return unknown.add(kind) ? prior(family).nanos() : Turns.NANOS;
+      return unknown.add(kind) ? prior(family).nanos() : FairQueue.TURN_NANOS;
     }
-    return cost.isKnown() ? cost.nanos() : Turns.NANOS;
+    return cost.isKnown() ? cost.nanos() : FairQueue.TURN_NANOS;
   }
 
   private synchronized KindCost enter(long kind, int family) {

@@ -21,7 +21,7 @@ final class KindCost {
 
   long nanos() {
     long known = nanos;
-    return known != UNKNOWN ? known : prior.map(KindCost::nanos).orElse(Turns.NANOS);
+    return known != UNKNOWN ? known : prior.map(KindCost::nanos).orElse(FairQueue.TURN_NANOS);
   }
 
   boolean isKnown() {
@@ -38,7 +38,7 @@ final class KindCost {
   /** A prior that begins at a whole turn, which each cheap entry halves. */
   static KindCost slowStart() {
     KindCost cost = new KindCost(Optional.empty());
-    cost.nanos = Turns.NANOS;
+    cost.nanos = FairQueue.TURN_NANOS;
     return cost;
   }
 

@@ -32,10 +32,10 @@ import java.util.function.Supplier;
 /**
  * Packs the commands that wait into few log entries: at most {@link
  * ProposalSettings#entriesInFlightMax} in flight, each with all waiting commands up to {@link
- * ProposalSettings#COMMANDS_PER_ENTRY_MAX}, {@link #BYTES_PER_ENTRY} or {@link Turns#NANOS}; a
- * larger command goes alone. A lone command goes at once; under load entries grow by themselves,
- * and every fixed cost (log sync, message, wake-up) is paid once per entry. In a backlog, commands
- * take {@link Turns}.
+ * ProposalSettings#COMMANDS_PER_ENTRY_MAX}, {@link #BYTES_PER_ENTRY} or {@link
+ * FairQueue#TURN_NANOS}; a larger command goes alone. A lone command goes at once; under load
+ * entries grow by themselves, and every fixed cost (log sync, message, wake-up) is paid once per
+ * entry. In a backlog, commands take turns ({@link FairQueue}).
  *
  * <p>Thread-safe, never blocks. A thread that submits a command or completes an entry also packs
  * and sends, unless another does.
@@ -51,7 +51,7 @@ public final class ProposalQueue {
   private final EntrySink sink;
   private final BatchDelay delay;
 
-  private final Turns turns;
+  private final FairQueue turns;
   private final Set<Batch> inFlightBatches = ConcurrentHashMap.newKeySet();
   private final AtomicInteger commands = new AtomicInteger();
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -75,7 +75,7 @@ public final class ProposalQueue {
     this.clock = clock;
     this.sink = sink;
     this.delay = delay;
-    turns = new Turns(delay::now);
+    turns = new FairQueue(delay::now);
     large = new LargeCommandThrottle(memory);
   }
 
@@ -225,7 +225,7 @@ public final class ProposalQueue {
       return false;
     }
     boolean held = large.waits(oldest.bytes());
-    Turns.Turn turn = turns.next(oldest, held, idle);
+    FairQueue.Turn turn = turns.next(oldest, held, idle);
     return launch(pack(turn.commands()), turn.overtakes()) || !held;
   }
 
@@ -278,7 +278,7 @@ public final class ProposalQueue {
    * that entry's replies until both are done.
    */
   private boolean worthAnEntry(Proposal oldest, boolean idle) {
-    if (oldest.cost.nanos() >= Turns.NANOS) {
+    if (oldest.cost.nanos() >= FairQueue.TURN_NANOS) {
       return idle;
     }
     int wait = commands.get() - inFlightCommands.get();
@@ -295,7 +295,7 @@ public final class ProposalQueue {
       long cost = head.cost.nanos();
       if (batch.isEmpty()
           ? large.waits(head.bytes())
-          : !head.mayJoin(batch.get(0), bytes) || nanos + cost > Turns.NANOS) {
+          : !head.mayJoin(batch.get(0), bytes) || nanos + cost > FairQueue.TURN_NANOS) {
         break;
       }
       if (!take(head)) {

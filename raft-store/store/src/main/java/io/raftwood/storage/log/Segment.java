@@ -160,10 +160,10 @@ final class Segment implements AutoCloseable {
   }
 
   /** What was written here, including entries that the log has given up; empty if nothing. */
-  Optional<LogArchive.Extent> extent() {
+  Optional<HistorySegments.Extent> extent() {
     return entriesEnd == 0
         ? Optional.empty()
-        : Optional.of(new LogArchive.Extent(path, lowest, highest, entriesEnd));
+        : Optional.of(new HistorySegments.Extent(path, lowest, highest, entriesEnd));
   }
 
   /** Forgets the entries behind {@code index}. */

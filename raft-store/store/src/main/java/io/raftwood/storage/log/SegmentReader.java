@@ -11,7 +11,7 @@ import java.util.Optional;
  * whatever was truncated since, so only committed indexes may be read. Not thread-safe.
  */
 public final class SegmentReader implements AutoCloseable {
-  private final LogArchive.Extent extent;
+  private final HistorySegments.Extent extent;
   private final RandomAccessFile file;
 
   private final long first;
@@ -22,7 +22,7 @@ public final class SegmentReader implements AutoCloseable {
   private int count;
   private long next;
 
-  SegmentReader(LogArchive.Extent extent, long first) throws IOException {
+  SegmentReader(HistorySegments.Extent extent, long first) throws IOException {
     this.extent = extent;
     this.first = first;
 

@@ -29,7 +29,7 @@ public final class SegmentedLog implements AutoCloseable {
 
   private final LogEntries entries;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-  private volatile Optional<LogArchive> archive = Optional.empty();
+  private volatile Optional<HistorySegments> history = Optional.empty();
   private boolean failed;
 
   private SegmentedLog(SegmentFiles files, LogEntries entries, boolean sync) {
@@ -60,14 +60,14 @@ public final class SegmentedLog implements AutoCloseable {
   }
 
   /** From now on, segments that are given up go to {@code target}. */
-  public void archiveTo(LogArchive target) {
-    archive = Optional.of(target);
+  public void retainIn(HistorySegments target) {
+    history = Optional.of(target);
   }
 
   /** The last index up to which archive and log have all entries after {@code index}. */
   public long reachAfter(long index) {
     long reach = index;
-    for (LogArchive.Extent extent : extents()) {
+    for (HistorySegments.Extent extent : extents()) {
       if (extent.lowest() <= reach + 1) {
         reach = Math.max(reach, extent.highest());
       }
@@ -79,7 +79,7 @@ public final class SegmentedLog implements AutoCloseable {
   public SegmentReader readFrom(long index) throws IOException {
     lock.readLock().lock();
     try {
-      for (LogArchive.Extent extent : extents()) {
+      for (HistorySegments.Extent extent : extents()) {
         if (extent.lowest() <= index && index <= extent.highest()) {
           return new SegmentReader(extent, index);
         }
@@ -90,10 +90,10 @@ public final class SegmentedLog implements AutoCloseable {
     }
   }
 
-  private List<LogArchive.Extent> extents() {
+  private List<HistorySegments.Extent> extents() {
     lock.readLock().lock();
     try {
-      return archive
+      return history
           .orElseThrow()
           .followedBy(
               entries.segments().stream().flatMap(segment -> segment.extent().stream()).toList());
@@ -241,7 +241,7 @@ public final class SegmentedLog implements AutoCloseable {
         && (segments.getFirst().isEmpty() || segments.getFirst().last() < index)) {
       Segment unused = segments.removeFirst();
       unused.close();
-      if (!archive.flatMap(kept -> unused.extent().map(kept::take)).orElse(false)) {
+      if (!history.flatMap(kept -> unused.extent().map(kept::take)).orElse(false)) {
         files.release(unused.path());
       }
     }

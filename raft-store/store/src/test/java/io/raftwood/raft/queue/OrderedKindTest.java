@@ -15,7 +15,7 @@ class OrderedKindTest {
   private static final Command TAKE = Command.of(9, Bytes.utf8("take"));
   private static final Command OTHER = Command.of(9, Bytes.utf8("other"));
 
-  private final Turns turns = new Turns(() -> 0);
+  private final FairQueue turns = new FairQueue(() -> 0);
   private final CommandCosts costs =
       new CommandCosts(command -> command.equals(TAKE) ? Command.ORDERED_KIND : 1, () -> 0);
 

@@ -19,8 +19,8 @@ record FinishRequest(FollowDirectory directory, FollowWarnings warnings, Runnabl
           directory.tryLock()
               ? "there is nothing to finish in "
                   + directory.path()
-                  + ": give the follower's --state"
-              : "the follower is still receiving the snapshot");
+                  + ": give the --state of the running import"
+              : "the import is still receiving the snapshot");
     }
     if (directory.tryLock()) {
       return true;
@@ -40,7 +40,7 @@ record FinishRequest(FollowDirectory directory, FollowWarnings warnings, Runnabl
     }
     if (!directory.isCaughtUp()) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "the follower has ended without catching up: see its output");
+          ExitCode.FAILED, "the import has ended without catching up: see its output");
     }
     directory.report().ifPresent(warnings::adopt);
     if (!announced) {

@@ -12,7 +12,10 @@ import io.raftwood.cli.transfer.state.TransferState;
 import java.security.SecureRandom;
 import java.util.Map;
 
-/** What a follower keeps between its runs. Only {@link #saveHistory} is for another thread. */
+/**
+ * What {@code import --follow} keeps between its runs. Only {@link #saveHistory} is for another
+ * thread.
+ */
 final class FollowState {
   private static final String ID = "id";
   private static final String WHAT = "what";

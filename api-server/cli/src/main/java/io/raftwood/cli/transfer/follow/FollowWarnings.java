@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A follower's warnings. Each kind is printed when it arises, and its latest text is kept for the
- * run that finishes. Thread-safe.
+ * The warnings of {@code import --follow}. Each kind is printed when it arises, and its latest text
+ * is kept for the run that finishes. Thread-safe.
  */
 final class FollowWarnings {
   private static final String TEXTS = "texts";

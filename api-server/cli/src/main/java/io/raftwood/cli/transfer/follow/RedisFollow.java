@@ -144,7 +144,7 @@ public final class RedisFollow {
     }
     if (!directory.tryLock()) {
       throw new CommandFailedException(
-          ExitCode.CONFLICT, "another follower is using " + directory.path());
+          ExitCode.CONFLICT, "another import is using " + directory.path());
     }
     return true;
   }

@@ -5,8 +5,8 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.BackupView;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
+import io.raftwood.backup.HistoryViews;
 import io.raftwood.backup.NoSuchViewException;
-import io.raftwood.backup.PastViews;
 import io.raftwood.backup.WriteHolds;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
@@ -43,7 +43,7 @@ public final class BackupHandler {
 
   private final BackupViews views;
   private final WriteHolds holds;
-  private final PastViews past;
+  private final HistoryViews past;
   private final LongReads reads;
 
   /** Reads the views of {@code backups}. */
@@ -131,8 +131,8 @@ public final class BackupHandler {
         status -> json(ofReplay(status)));
   }
 
-  private static Map<String, Object> ofReplay(PastViews.Status status) {
-    if (status instanceof PastViews.Ready ready) {
+  private static Map<String, Object> ofReplay(HistoryViews.Status status) {
+    if (status instanceof HistoryViews.Ready ready) {
       return Map.of(
           "state",
           "ready",
@@ -143,9 +143,9 @@ public final class BackupHandler {
           "leadMillis",
           ready.leadMillis());
     }
-    return status instanceof PastViews.Running running
+    return status instanceof HistoryViews.Running running
         ? Map.of("state", "running", "done", running.done(), "total", running.total())
-        : Map.of("state", "failed", "reason", ((PastViews.Failed) status).reason());
+        : Map.of("state", "failed", "reason", ((HistoryViews.Failed) status).reason());
   }
 
   private static String backup(ApiExchange call) {

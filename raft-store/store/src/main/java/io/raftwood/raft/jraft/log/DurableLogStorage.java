@@ -19,7 +19,7 @@ import io.raftwood.raft.jraft.patch.LargeEntries;
 import io.raftwood.raft.jraft.patch.TruncationRaces;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.log.DamagedLogException;
-import io.raftwood.storage.log.LogArchive;
+import io.raftwood.storage.log.HistorySegments;
 import io.raftwood.storage.log.LogItem;
 import io.raftwood.storage.log.SegmentedLog;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class DurableLogStorage implements LogStorage {
   private LogEntryDecoder decoder;
   private volatile SegmentedLog log;
   private volatile String damage;
-  private Optional<LogArchive> archive = Optional.empty();
+  private Optional<HistorySegments> history = Optional.empty();
 
   /** Present while {@link #getEntry} gives placeholders. */
   private volatile Optional<Consumer<List<LogEntry>>> onWritten = Optional.empty();
@@ -90,8 +90,8 @@ public final class DurableLogStorage implements LogStorage {
   }
 
   /** Before {@link #init}: segments that the log gives up go to {@code target}. */
-  public void archiveTo(LogArchive target) {
-    archive = Optional.of(target);
+  public void retainIn(HistorySegments target) {
+    history = Optional.of(target);
   }
 
   /** The open log, for readers of its archive. */
@@ -125,7 +125,7 @@ public final class DurableLogStorage implements LogStorage {
     decoder = options.getLogEntryCodecFactory().decoder();
     try {
       log = SegmentedLog.open(path, sync);
-      archive.ifPresent(log::archiveTo);
+      history.ifPresent(log::retainIn);
       loadConfigurations(options.getConfigurationManager());
       return true;
     } catch (DamagedLogException e) {

@@ -1,0 +1,166 @@
+package io.raftwood.server.http.admin;
+
+import io.raftwood.admin.NodeSample;
+import io.raftwood.admin.NodeSample.Election;
+import io.raftwood.admin.NodeSample.Gauges;
+import io.raftwood.admin.NodeSample.Traffic;
+import io.raftwood.raft.Slot;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The nodes' samples as time series of the cluster. A value that is not known is null.
+ *
+ * @param start when the first point ends, in seconds since 1970
+ * @param step seconds between points
+ * @param points the samples that fall into each, oldest first
+ */
+record MetricSeries(long start, long step, List<List<NodeSample>> points) {
+  /** A chart cannot show more points. Rounding to whole steps may add one. */
+  private static final int POINTS = 240;
+
+  private static final MathContext DIGITS = new MathContext(4);
+  private static final double MILLIS_PER_SECOND = 1e3;
+
+  /** The last {@code seconds} of {@code all}, which are in the order of time. */
+  static MetricSeries of(List<NodeSample> all, long seconds) {
+    long end = all.isEmpty() ? 0 : last(all).second();
+    List<NodeSample> samples = all.stream().filter(one -> one.second() > end - seconds).toList();
+    long first = samples.isEmpty() ? 0 : samples.get(0).second();
+    long step = ((end - first) / NodeSample.STEP_SECONDS / POINTS + 1) * NodeSample.STEP_SECONDS;
+    // Points end at multiples of the step, so that a chart keeps its shape when it is refreshed.
+    long start = (first + step - 1) / step * step;
+    List<List<NodeSample>> points = new ArrayList<>();
+    for (NodeSample sample : samples) {
+      while (start + (points.size() - 1) * step < sample.second()) {
+        points.add(new ArrayList<>());
+      }
+      last(points).add(sample);
+    }
+    return new MetricSeries(start, step, points);
+  }
+
+  /** The members of the response. */
+  Map<String, Object> fields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("start", start);
+    fields.put("step", step);
+    fields.put("httpPerSecond", series(point -> rate(point, Traffic::http)));
+    fields.put("redisPerSecond", series(point -> rate(point, Traffic::redis)));
+    fields.put("failedPerSecond", series(point -> rate(point, Traffic::failed)));
+    fields.put("rejectedPerSecond", series(point -> rate(point, Traffic::rejected)));
+    fields.put("p50Millis", series(point -> percentile(point, 0.5)));
+    fields.put("p99Millis", series(point -> percentile(point, 0.99)));
+    fields.put("keys", series(MetricSeries::keys));
+    fields.put("httpConnections", series(point -> sum(newest(point), Gauges::httpConnections)));
+    fields.put("redisConnections", series(point -> sum(newest(point), Gauges::redisConnections)));
+    fields.put("lagEntries", highestByNode(Gauges::lag));
+    fields.put("dataBytes", highestByNode(Gauges::dataBytes));
+    fields.put("elections", elections());
+    return fields;
+  }
+
+  private List<Number> series(Function<List<NodeSample>, Number> value) {
+    return points.stream().map(point -> point.isEmpty() ? null : value.apply(point)).toList();
+  }
+
+  private Map<String, Number[]> highestByNode(ToLongFunction<Gauges> gauge) {
+    Map<String, Number[]> nodes = new TreeMap<>();
+    for (int i = 0; i < points.size(); i++) {
+      for (NodeSample sample : points.get(i)) {
+        Number[] series = nodes.computeIfAbsent(sample.node(), node -> new Number[points.size()]);
+        long before = series[i] == null ? 0 : series[i].longValue();
+        series[i] = Math.max(before, gauge.applyAsLong(sample.gauges()));
+      }
+    }
+    return nodes;
+  }
+
+  private List<Map<String, Object>> elections() {
+    List<Map<String, Object>> all = new ArrayList<>();
+    for (NodeSample sample : points.stream().flatMap(List::stream).toList()) {
+      for (Election election : sample.elections()) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("time", election.second());
+        fields.put("group", election.group());
+        fields.put("term", election.term());
+        fields.put("leader", sample.node());
+        all.add(fields);
+      }
+    }
+    all.sort(Comparator.comparing(fields -> (Long) fields.get("time")));
+    return all.subList(Math.max(0, all.size() - POINTS), all.size());
+  }
+
+  /** The sum over the nodes, averaged over the point's steps. */
+  private static Number rate(List<NodeSample> point, ToLongFunction<Traffic> count) {
+    double sum = 0;
+    for (NodeSample sample : point) {
+      sum += count.applyAsLong(sample.traffic()) * MILLIS_PER_SECOND / sample.traffic().millis();
+    }
+    return rounded(sum / point.stream().mapToLong(NodeSample::second).distinct().count());
+  }
+
+  /** A latency percentile, interpolated within its bucket and capped at the last bound. */
+  private static Number percentile(List<NodeSample> point, double share) {
+    List<Double> bounds = NodeSample.BUCKETS;
+    long[] counts = new long[bounds.size()];
+    for (NodeSample sample : point) {
+      for (int i = 0; i < counts.length; i++) {
+        counts[i] += sample.traffic().latencies().get(i);
+      }
+    }
+    double rank = share * IntStream.range(0, counts.length).mapToLong(i -> counts[i]).sum();
+    if (rank == 0) {
+      return null;
+    }
+    double lower = 0;
+    for (int i = 0; i < counts.length - 1; i++) {
+      if (rank <= counts[i]) {
+        return rounded((lower + (bounds.get(i) - lower) * rank / counts[i]) * MILLIS_PER_SECOND);
+      }
+      rank -= counts[i];
+      lower = bounds.get(i);
+    }
+    return rounded(lower * MILLIS_PER_SECOND);
+  }
+
+  /** The key count at the last step in which each slot had exactly one leader. */
+  private static Number keys(List<NodeSample> point) {
+    return point.stream()
+        .collect(Collectors.groupingBy(NodeSample::second, TreeMap::new, Collectors.toList()))
+        .descendingMap()
+        .values()
+        .stream()
+        .filter(samples -> sum(samples, Gauges::ledSlots) == Slot.COUNT)
+        .map(samples -> sum(samples, Gauges::ledKeys))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static List<NodeSample> newest(List<NodeSample> point) {
+    return point.stream().filter(sample -> sample.second() == last(point).second()).toList();
+  }
+
+  private static long sum(List<NodeSample> samples, ToLongFunction<Gauges> gauge) {
+    return samples.stream().map(NodeSample::gauges).mapToLong(gauge).sum();
+  }
+
+  private static Number rounded(double value) {
+    return BigDecimal.valueOf(value).round(DIGITS).doubleValue();
+  }
+
+  private static <T> T last(List<T> list) {
+    return list.get(list.size() - 1);
+  }
+}

@@ -1,9 +1,0 @@
-package io.raftwood.raft.jraft.pitr;
-
-/**
- * The size of the files that only a replica's history holds.
- *
- * @param bytes the disk space that dropping everything would free
- * @param largestBaseBytes the largest part of that in one base snapshot
- */
-public record ArchiveSize(long bytes, long largestBaseBytes) {}
