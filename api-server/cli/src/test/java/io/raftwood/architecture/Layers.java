@@ -5,9 +5,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,7 +24,7 @@ final class Layers extends ArchCondition<JavaClass> {
           "cli",
           "server bench",
           "server.http server.redis server.log membership",
-          "server.client server.config",
+          "server.client server.config server.response",
           "redis",
           "admin recovery watch",
           "cluster",
@@ -36,11 +37,11 @@ final class Layers extends ArchCondition<JavaClass> {
 
   private record Part(String name, int depth) {}
 
-  private static final List<Part> PARTS =
+  private static final Map<String, Part> PARTS =
       IntStream.range(0, TOP_DOWN.size())
           .boxed()
           .flatMap(at -> Stream.of(TOP_DOWN.get(at).split(" ")).map(name -> new Part(name, at)))
-          .toList();
+          .collect(Collectors.toMap(part -> ROOT + part.name(), part -> part));
 
   Layers() {
     super("import only their own part and lower layers");
@@ -68,8 +69,12 @@ final class Layers extends ArchCondition<JavaClass> {
   }
 
   private static Optional<Part> partOf(JavaClass type) {
-    return PARTS.stream()
-        .filter(part -> type.getName().startsWith(ROOT + part.name() + "."))
-        .max(Comparator.comparingInt(part -> part.name().length()));
+    for (String name = type.getName(); name.startsWith(ROOT); ) {
+      name = name.substring(0, name.lastIndexOf('.'));
+      if (PARTS.containsKey(name)) {
+        return Optional.of(PARTS.get(name));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -1,2 +1,2 @@
 /** Assembles the Redis service, for a node's clients and for its warm-up. */
-package io.raftwood.server.redis.assembly;
+package io.raftwood.server.assembly;

@@ -1,4 +1,4 @@
-package io.raftwood.server.redis.assembly;
+package io.raftwood.server.assembly;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.change.ChangeKind;

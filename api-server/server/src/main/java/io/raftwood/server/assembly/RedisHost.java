@@ -1,4 +1,4 @@
-package io.raftwood.server.redis.assembly;
+package io.raftwood.server.assembly;
 
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
