@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
@@ -73,6 +74,12 @@ final class BackupRecipe {
         part.getJSONArray("containers").getJSONObject(0).getList("args", String.class);
     return "set -a; . ./s3.env; RAFTWOOD_ENDPOINTS=%s; raftwood %s"
         .formatted(endpoints, quoted(arguments).replace("'/backups'", "local"));
+  }
+
+  String uploadCommand() {
+    return new Yaml()
+        .<Map<String, String>>load(block("raftwood_backup_upload:"))
+        .get("raftwood_backup_upload");
   }
 
   String wayBack(String endpoints) {
