@@ -66,10 +66,29 @@ tests:
     input_series:
       - {series: 'raftwood_feature_level{instance="a"}', values: "1x800"}
       - {series: 'raftwood_feature_level_newest{instance="a"}', values: "2x800"}
+      - {series: 'raftwood_feature_level{instance="b"}', values: "1x800"}
+      - {series: 'raftwood_feature_level_newest{instance="b"}', values: "1x800"}
     alert_rule_test:
       - {alertname: RaftwoodFeatureLevelHeldBack, eval_time: 40h, exp_alerts: []}
       - alertname: RaftwoodFeatureLevelHeldBack
         eval_time: 50h
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A node has kept the cluster from its next feature level for two days
+              runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
+
+  - name: the raise waits for its delay, and after 50 hours also for a node that is down
+    interval: 4m
+    input_series:
+      - {series: 'raftwood_feature_level{instance="a"}', values: "1x1500"}
+      - {series: 'raftwood_feature_level_newest{instance="a"}', values: "2x1500"}
+      - {series: 'raftwood_alarms{instance="a", kind="down"}', values: "0x750 1x750"}
+    alert_rule_test:
+      - {alertname: RaftwoodFeatureLevelHeldBack, eval_time: 49h, exp_alerts: []}
+      - {alertname: RaftwoodFeatureLevelHeldBack, eval_time: 97h, exp_alerts: []}
+      - alertname: RaftwoodFeatureLevelHeldBack
+        eval_time: 99h
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:

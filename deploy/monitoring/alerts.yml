@@ -286,7 +286,11 @@ groups:
           runbook: docs/operations/runbook.md#raftwoodcertificateends
 
       - alert: RaftwoodFeatureLevelHeldBack
-        expr: max(raftwood_feature_level) < max(raftwood_feature_level_newest)
+        # Unless a node is older or down, the raise only waits for cluster.level-raise-delay.
+        expr: >-
+          max(raftwood_feature_level) < max(raftwood_feature_level_newest)
+          and (min(raftwood_feature_level_newest) < max(raftwood_feature_level_newest)
+          or max(raftwood_alarms{kind="down"}) > 0)
         for: 2d
         labels: {severity: warning}
         annotations:
