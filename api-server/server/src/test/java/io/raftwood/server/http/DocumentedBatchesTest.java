@@ -29,7 +29,7 @@ class DocumentedBatchesTest {
   @Test
   void transactionsAreAnsweredAsTheirPageSays() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings(), new OneReplica()::in)) {
-      assertThat(played("txn.md", server)).isEqualTo(9);
+      assertThat(played("txn.md", server)).isEqualTo(13);
     }
   }
 
