@@ -92,7 +92,7 @@ public final class BackupCommand extends CommandGroup {
         return new BackupSave(session(options), pace, spec.commandLine().getErr(), at)
             .run(new BackupWriter(new BackupOutput.ToPipe(streams.out())), name);
       }
-      return new BackupSave(session(options), pace, out(), at).run(file);
+      return new BackupSave(session(options), pace, out(), at).run(file, BackupOutput.Check.NONE);
     } catch (IOException e) {
       throw failure("cannot write " + name, e);
     } finally {
@@ -149,17 +149,22 @@ public final class BackupCommand extends CommandGroup {
     }
   }
 
+  /** A run that is killed while it verifies must not leave one backup more than is to be kept. */
   private int saveVerified(RequestFlags options, RateOption rate, Path file) {
-    int code = save(options, rate, false, null, file);
-    if (code == ExitCode.OK) {
-      try {
-        BackupRestore.requireAllSlots(verify(file, false));
-      } catch (CommandFailedException e) {
-        BackupRotation.discard(file, e);
-        throw e;
-      }
+    TransferProgress saving = pace(rate.mibPerSecond(), false);
+    try {
+      return new BackupSave(session(options), saving, out(), Optional.empty())
+          .run(
+              file,
+              reader -> {
+                saving.end();
+                BackupRestore.requireAllSlots(verify(reader, false));
+              });
+    } catch (IOException e) {
+      throw failure("cannot write " + file, e);
+    } finally {
+      saving.end();
     }
-    return code;
   }
 
   @Command(
@@ -204,19 +209,21 @@ public final class BackupCommand extends CommandGroup {
   int inspect(
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
-    Manifest manifest = verify(file, logged);
-    out().print(manifest.encode().toUtf8());
-    out().flush();
-    BackupRestore.requireAllSlots(manifest);
-    return ExitCode.OK;
-  }
-
-  private Manifest verify(Path file, boolean logged) {
-    TransferProgress pace = pace(0, logged);
     try (BackupReader reader = open(file)) {
-      return BackupRestore.verify(reader, pace);
+      Manifest manifest = verify(reader, logged);
+      out().print(manifest.encode().toUtf8());
+      out().flush();
+      BackupRestore.requireAllSlots(manifest);
+      return ExitCode.OK;
     } catch (IOException e) {
       throw failure("cannot read " + file, e);
+    }
+  }
+
+  private Manifest verify(BackupReader reader, boolean logged) throws IOException {
+    TransferProgress pace = pace(0, logged);
+    try {
+      return BackupRestore.verify(reader, pace);
     } finally {
       pace.end();
     }

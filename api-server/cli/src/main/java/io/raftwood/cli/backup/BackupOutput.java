@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /** Where the bytes of a backup go. */
 sealed interface BackupOutput extends Closeable {
@@ -43,21 +42,28 @@ sealed interface BackupOutput extends Closeable {
     }
   }
 
-  /** A file that has a temporary name until it is complete and synced. */
+  /** Reads a whole backup before it gets its name, and throws to discard it. */
+  @FunctionalInterface
+  interface Check {
+    Check NONE = reader -> {};
+
+    void run(BackupReader reader) throws IOException;
+  }
+
+  /** A file that has a temporary name until it is complete, synced and checked. */
   final class ToFile implements BackupOutput {
     private final Path file;
     private final Path partial;
+    private final Check check;
     private final FileChannel out;
 
-    ToFile(Path file) throws IOException {
+    ToFile(Path file, Check check) throws IOException {
       this.file = file;
-      partial = file.resolveSibling(file.getFileName() + ".partial");
-      out =
-          FileChannel.open(
-              partial,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE);
+      this.check = check;
+      partial = PartialFile.of(file);
+      out = PartialFile.open(partial).truncate(0);
+      // SIGTERM and Ctrl-C end the process without closing this.
+      partial.toFile().deleteOnExit();
     }
 
     @Override
@@ -73,7 +79,7 @@ sealed interface BackupOutput extends Closeable {
     @Override
     public void commit() throws IOException {
       out.force(true);
-      out.close();
+      check.run(new BackupReader(file, out));
       Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
       try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent())) {
         directory.force(true);
@@ -82,8 +88,9 @@ sealed interface BackupOutput extends Closeable {
 
     @Override
     public void close() throws IOException {
-      out.close();
-      Files.deleteIfExists(partial);
+      try (out) {
+        Files.deleteIfExists(partial);
+      }
     }
   }
 }

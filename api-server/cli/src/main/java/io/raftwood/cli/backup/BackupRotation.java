@@ -28,39 +28,44 @@ final class BackupRotation {
     return directory.resolve(NAME.format(time));
   }
 
-  /** Returns the exit code of {@code save}. Nothing is deleted unless that has succeeded. */
+  /** Returns the exit code of {@code save}. No backup is deleted unless that has succeeded. */
   static int run(Path directory, Instant now, int keep, ToIntFunction<Path> save)
       throws IOException {
+    // What a killed run has left may take the space that this one needs.
+    for (Path file : newestFirst(directory)) {
+      if (isPartial(file) && PartialFile.useOf(file) == PartialFile.Use.ABANDONED) {
+        Files.deleteIfExists(file);
+      }
+    }
     Path newest = file(directory, now);
     int code = save.applyAsInt(newest);
     if (code != ExitCode.OK) {
       return code;
     }
     int kept = 1;
-    for (Path file : olderThan(newest, directory)) {
-      if (kept < keep && file.toString().endsWith(".backup")) {
-        kept++;
-      } else {
+    for (Path file : newestFirst(directory)) {
+      if (file.compareTo(newest) < 0
+          && (isPartial(file)
+              ? PartialFile.useOf(file) != PartialFile.Use.WRITTEN
+              : ++kept > keep)) {
         Files.deleteIfExists(file);
       }
     }
     return code;
   }
 
-  /** Deletes a corrupt backup, which would count as one of those to keep. */
-  static void discard(Path file, Exception cause) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      cause.addSuppressed(e);
-    }
+  private static boolean isPartial(Path file) {
+    return file.toString().endsWith(PartialFile.SUFFIX);
   }
 
-  private static List<Path> olderThan(Path newest, Path directory) throws IOException {
+  private static List<Path> newestFirst(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      // The save says what is wrong.
+      return List.of();
+    }
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> OWN.matcher(file.getFileName().toString()).matches())
-          .filter(file -> file.compareTo(newest) < 0)
           .sorted(Comparator.reverseOrder())
           .toList();
     }

@@ -38,12 +38,12 @@ final class BackupSave {
   }
 
   /** Writes {@code file} and returns the exit code. */
-  int run(Path file) throws IOException {
+  int run(Path file, BackupOutput.Check check) throws IOException {
     if (Files.exists(file)) {
       throw new CommandFailedException(
           ExitCode.FAILED, file + " already exists: choose another name");
     }
-    return run(new BackupWriter(file), file.toString());
+    return run(new BackupWriter(new BackupOutput.ToFile(file, check)), file.toString());
   }
 
   /** Writes and closes {@code writer}, whose output is called {@code name}. */

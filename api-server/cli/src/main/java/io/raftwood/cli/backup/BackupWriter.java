@@ -22,7 +22,7 @@ final class BackupWriter implements AutoCloseable {
 
   /** Begins {@code file}, which must not exist. */
   BackupWriter(Path file) throws IOException {
-    this(new BackupOutput.ToFile(file));
+    this(new BackupOutput.ToFile(file, BackupOutput.Check.NONE));
   }
 
   BackupWriter(BackupOutput out) throws IOException {

@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.backup.PartialFile;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.state.TransferState;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 
@@ -70,7 +70,7 @@ final class ExportFile implements AutoCloseable {
    * run's output for {@code cluster}, unless a group has split since.
    */
   static ExportFile to(Path file, ClusterSummary cluster, boolean resumes) throws IOException {
-    Path partial = file.resolveSibling(file.getFileName() + ".partial");
+    Path partial = PartialFile.of(file);
     TransferState state = new TransferState(file.resolveSibling(file.getFileName() + ".progress"));
     JSONObject begun = state.load();
     if (!begun.isEmpty() && !begun.containsKey(BESIDE) && Files.exists(file)) {
@@ -81,8 +81,7 @@ final class ExportFile implements AutoCloseable {
       throw new CommandFailedException(
           ExitCode.FAILED, file + " already exists: choose another name");
     }
-    FileChannel channel =
-        FileChannel.open(partial, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    FileChannel channel = PartialFile.open(partial);
     if (!resumes || !isOf(begun, cluster) || channel.size() < begun.getLongValue("bytes")) {
       state.delete();
       begun = new JSONObject();
@@ -194,9 +193,10 @@ final class ExportFile implements AutoCloseable {
   public void close() throws IOException {
     out.flush();
     if (target.isPresent()) {
-      out.close();
-      if (!Files.exists(target.get().state.file())) {
-        Files.deleteIfExists(target.get().partial);
+      try (out) {
+        if (!Files.exists(target.get().state.file())) {
+          Files.deleteIfExists(target.get().partial);
+        }
       }
     }
   }

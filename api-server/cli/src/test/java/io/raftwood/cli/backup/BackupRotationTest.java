@@ -1,7 +1,9 @@
 package io.raftwood.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.CliRun;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
@@ -41,6 +43,54 @@ class BackupRotationTest {
       assertThat(rotate(directory, "--rate=1", bad).exitCode()).as(bad).isEqualTo(2);
     }
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void whatAKilledRunHasLeftGoesBeforeTheSave(@TempDir Path directory) throws IOException {
+    for (String name : List.of("raftwood-20260103T000000Z", "raftwood-20990101T000000Z", "own")) {
+      Files.writeString(directory.resolve(name + ".backup.partial"), "pages");
+    }
+    assertThat(BackupRotation.run(directory, NOW, 1, file -> 3)).isEqualTo(3);
+    assertThat(directory.toFile().list()).containsExactly("own.backup.partial");
+  }
+
+  @Test
+  void aRunInProgressKeepsItsFile(@TempDir Path directory) throws IOException {
+    Path slow = BackupRotation.file(directory, NOW.minusSeconds(60));
+    try (BackupWriter writer = new BackupWriter(slow)) {
+      assertThat(BackupRotation.run(directory, NOW, 1, file -> 0)).isZero();
+      try (RunningEndpoint node = RunningEndpoint.start()) {
+        node.isListed();
+        for (String command : List.of("backup save", "export")) {
+          String line = "%s %s -e %s".formatted(command, slow, node.address());
+          assertThat(CliRun.of(line.split(" ", 0)).err()).contains("another command is writing");
+        }
+      }
+      writer.finish(JSONObject.of("groups", List.of()));
+    }
+    assertThat(directory.toFile().list()).containsExactly(slow.getFileName().toString());
+  }
+
+  @Test
+  void aBackupGetsItsNameOnlyAfterItsCheck(@TempDir Path directory) throws IOException {
+    Path file = BackupRotation.file(directory, NOW);
+    BackupOutput.Check check =
+        reader -> {
+          assertThat(reader.manifest().parts()).isEmpty();
+          assertThat(file).doesNotExist();
+          throw new IOException("corrupt");
+        };
+    try (BackupWriter writer = new BackupWriter(new BackupOutput.ToFile(file, check))) {
+      assertThatThrownBy(() -> writer.finish(JSONObject.of("groups", List.of())))
+          .hasMessage("corrupt");
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aMissingDirectoryIsReportedByTheSave(@TempDir Path directory) throws IOException {
+    assertThat(rotate(directory.resolve("none"), "--rate=1", "--timeout=30").err())
+        .contains("cannot write");
   }
 
   private static CliRun rotate(Path directory, String first, String second) throws IOException {
