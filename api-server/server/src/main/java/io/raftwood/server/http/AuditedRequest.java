@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A request to change something as an admin, for the {@link AuditLog}. Confined to its I/O thread.
+ * An admin's request to change something or to copy the data, for the {@link AuditLog}. Confined to
+ * its I/O thread.
  */
 final class AuditedRequest {
   /** Any other parameter may be a secret, if only by a client's mistake. */
@@ -20,8 +21,11 @@ final class AuditedRequest {
       List.of(
           ("name roles databases channels rule node by http raft before group groups voters slot"
                   + " database db limit policy epoch logger level revision pins hash-tags family"
-                  + " millis force")
+                  + " millis force index time backup")
               .split(" ", 0));
+
+  /** These change nothing, but open a view from which all data can be read. */
+  private static final Set<String> COPIES = Set.of("admin/backup/open", "admin/backup/replay");
 
   /** A change of several steps may have taken some before it ends like this. */
   private static final Set<Outcome> MAY_HAVE_CHANGED =
@@ -49,7 +53,7 @@ final class AuditedRequest {
   }
 
   static boolean covers(Route route) {
-    return route.changes()
+    return (route.changes() || COPIES.contains(route.operation()))
         && (route.access() == Access.ADMIN || route.access() == Access.FIRST_USER);
   }
 

@@ -136,7 +136,8 @@ public final class RedisEndpoint {
             node.level(),
             node.limits());
     RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expired());
-    this.sync = new SyncCommands(view, session -> clients.find(session.id()).isPresent());
+    this.sync =
+        new SyncCommands(view, session -> clients.find(session.id()).isPresent(), shared.audit());
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));

@@ -73,9 +73,25 @@ class AuditedRequestTest {
         .filteredOn(route -> !AuditedRequest.covers(route))
         .map(route -> route.path().substring("/admin/".length()))
         .containsOnly(
-            ("check sizes import/present import/sizes backup/renew backup/hold backup/open"
-                    + " backup/release backup/replay backup/page backup/end")
+            ("check sizes import/present import/sizes backup/renew backup/hold"
+                    + " backup/release backup/page backup/end")
                 .split(" ", 0));
+  }
+
+  @Test
+  void everyWayToOpenAViewHasALine() throws IOException {
+    String backup = "backup=" + "a".repeat(32);
+    for (String request :
+        List.of(
+            "begin?group=data-0",
+            "open?groups=data-0&millis=100&" + backup,
+            "replay?group=data-0&index=3&" + backup,
+            "replay?group=data-0&time=4&" + backup)) {
+      server.ask("POST", "/admin/backup/" + request, as("root"));
+      assertThat(lines.take())
+          .containsExactly(
+              "action=admin/backup/" + request.replaceAll("[?&]", " ") + " outcome=ok user=root");
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.server.client.AuditLines;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
@@ -84,6 +85,26 @@ class RdbCommandsTest {
     assertThat(client.ask("PSYNC", "?", "-1")).startsWith("-NOMASTERLINK");
     assertThat(client.ask("REPLCONF", "rdb-filter-only", "functions")).startsWith("-ERR");
     assertThat(client.ask("SYNC")).startsWith("-TRYAGAIN no RDB file was made: ");
+  }
+
+  @Test
+  void everySyncIsInTheAuditLogBeforeItsFileIsSent() throws IOException {
+    try (AuditLines lines = new AuditLines();
+        RespClient other = server.connect()) {
+      other.ask("SYNC");
+      other.ask("AUTH", "anna", "pa");
+      other.ask("SYNC");
+      other.ask("AUTH", "pd");
+      other.ask("SYNC");
+      server.serveSync(reply -> reply.beginFile(0, () -> {}));
+      assertThat(client.send("SYNC\r\n").line()).startsWith("$0");
+      assertThat(lines.take())
+          .containsExactly(
+              "action=sync outcome=unauthorized user=",
+              "action=sync outcome=forbidden user=anna",
+              "action=sync outcome=refused user=default",
+              "action=sync outcome=ok user=default");
+    }
   }
 
   @Test

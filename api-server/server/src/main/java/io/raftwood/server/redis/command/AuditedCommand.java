@@ -25,20 +25,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A command that may flush, for the {@link AuditLog}. The groups report what they have flushed.
- * Where they have not, the command and its reply tell. For one thread at a time.
+ * A command that may flush, or {@code SYNC}, for the {@link AuditLog}. The groups report what they
+ * have flushed. Where they have not, the command and its reply tell. For one thread at a time.
  */
 public final class AuditedCommand {
   private static final String OK = Outcome.OK.token();
   private static final String UNKNOWN = Outcome.OUTCOME_UNKNOWN.token();
   private static final String PARTIAL = "partial";
   private static final String REFUSED = "refused";
+  private static final String SYNC = "sync";
   private static final Pattern FLUSH = Pattern.compile("flush(db|all)", Pattern.CASE_INSENSITIVE);
 
   /** Bounds the search for {@link #FLUSH}, which an I/O thread does. */
@@ -84,9 +86,11 @@ public final class AuditedCommand {
             });
   }
 
-  /** Logs {@code call} if it is a flush; its connection has refused it with {@code error}. */
+  /** Logs {@code call} if it is audited; its connection has refused it with {@code error}. */
   public static void refused(AuditLog log, Session session, ParsedRequest call, RedisReply error) {
-    if (call.data().filter(AuditedCommand::mayFlush).isPresent()) {
+    if (call.name().equals(SYNC)) {
+      new AuditedCommand(log, session, SYNC).add(SYNC, "", outcome(error), "");
+    } else if (call.data().filter(AuditedCommand::mayFlush).isPresent()) {
       int selected =
           session.transaction().isOpen()
               ? session.transaction().selected().orElse(call.database())
@@ -94,6 +98,18 @@ public final class AuditedCommand {
       new AuditedCommand(log, session, call.name())
           .logIntent(call.in(selected).data().orElseThrow(), outcome(error));
     }
+  }
+
+  /** Logs an admitted {@code SYNC}, when told on any thread whether its file is being sent. */
+  static Consumer<Boolean> sync(AuditLog log, Session session) {
+    String user = userOf(session);
+    return sent ->
+        log.add(new AuditEvent(user, session.client(), SYNC, "", sent ? OK : REFUSED, !sent, ""));
+  }
+
+  /** The login outlasts a user who is removed meanwhile. */
+  private static String userOf(Session session) {
+    return session.user().login().map(login -> login.user().name()).orElse("");
   }
 
   private static boolean mayFlush(RedisCommand command) {
@@ -192,8 +208,7 @@ public final class AuditedCommand {
   }
 
   private void add(String action, String details, String outcome, String positions) {
-    // The login outlasts a user who is removed meanwhile.
-    String user = session.user().login().map(login -> login.user().name()).orElse("");
+    String user = userOf(session);
     boolean didNothing = !List.of(OK, PARTIAL, UNKNOWN).contains(outcome);
     log.add(
         new AuditEvent(user, session.client(), action, details, outcome, didNothing, positions));

@@ -8,6 +8,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
@@ -36,6 +37,7 @@ public final class SyncCommands {
 
   private final NodeView node;
   private final Predicate<Session> isConnected;
+  private final AuditLog audit;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile Source source =
       reply -> {
@@ -48,7 +50,8 @@ public final class SyncCommands {
     void writeTo(SyncReply reply);
   }
 
-  public SyncCommands(NodeView node, Predicate<Session> isConnected) {
+  public SyncCommands(NodeView node, Predicate<Session> isConnected, AuditLog audit) {
+    this.audit = audit;
     this.node = node;
     this.isConnected = isConnected;
   }
@@ -104,7 +107,9 @@ public final class SyncCommands {
     }
     // The file is sent in any mode, and the connection ends with it.
     session.replyIn(ReplyMode.ON);
-    SyncReply reply = new SyncReply(session, () -> isConnected.test(session));
+    SyncReply reply =
+        new SyncReply(
+            session, () -> isConnected.test(session), AuditedCommand.sync(audit, session));
     CompletableFuture<Reply> first = reply.nextPart();
     Daemons.start("redis-sync", () -> write(reply));
     return first;

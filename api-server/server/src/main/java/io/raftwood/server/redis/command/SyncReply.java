@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Hands the reply to a {@code SYNC} from the thread that writes it to its connection, one part each
@@ -29,13 +30,16 @@ public final class SyncReply {
 
   private final Session session;
   private final BooleanSupplier isConnected;
+  private final Consumer<Boolean> audit;
   private final BlockingQueue<CompletableFuture<Reply>> demands = new LinkedBlockingQueue<>();
   private final ByteArrayOutputStream part = new ByteArrayOutputStream();
   private Deadline nextKeepAlive = Deadline.after(KEEP_ALIVE);
   private Runnable whileWaiting = () -> {};
   private boolean begun;
 
-  SyncReply(Session session, BooleanSupplier isConnected) {
+  /** {@code audit} is told whether there is a file, before its first byte leaves. */
+  SyncReply(Session session, BooleanSupplier isConnected, Consumer<Boolean> audit) {
+    this.audit = audit;
     this.session = session;
     this.isConnected = isConnected;
   }
@@ -62,6 +66,7 @@ public final class SyncReply {
   /** The stream for a file of {@code length} bytes; {@code waiting} runs while it blocks. */
   public OutputStream beginFile(long length, Runnable waiting) {
     begun = true;
+    audit.accept(true);
     whileWaiting = waiting;
     part.writeBytes(Bytes.utf8("$" + length + "\r\n").unsafeArray());
     return new OutputStream() {
@@ -93,6 +98,9 @@ public final class SyncReply {
 
   /** Ends the connection. A client notices a {@code failure} within the file by its length. */
   void end(Optional<String> failure) {
+    if (!begun) {
+      audit.accept(false);
+    }
     whileWaiting = () -> {};
     send(
         out -> {
