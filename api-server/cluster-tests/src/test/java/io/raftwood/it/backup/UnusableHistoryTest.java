@@ -10,6 +10,7 @@ import io.raftwood.it.PlainHttp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -47,8 +48,31 @@ class UnusableHistoryTest {
       softly.assertThat(checks(cluster)).contains("history:n1", "cannot be opened for data-0");
       softly.assertThat(raft.resolve("data-1/history")).doesNotExist();
       softly.assertThat(raft.resolve("data-1/log")).isNotEmptyDirectory();
+      softly
+          .assertThat(deletions(cluster))
+          .hasSize(1)
+          .allMatch(line -> line.matches(".*data-1.*quarantined"));
+
+      cluster.stop(0);
+      cluster.node(0).writeConfig(spec.with("history.retention", "0"), List.of(cluster.node(0)));
+      cluster.launch(0);
+      Await.until(
+          "the deletion",
+          Cluster.READY_LIMIT,
+          () -> Files.notExists(raft.resolve("data-0/history")),
+          cluster::logs);
+      softly
+          .assertThat(deletions(cluster))
+          .hasSize(2)
+          .anyMatch(line -> line.matches(".*data-0.*history.retention is 0"));
       softly.assertAll();
     }
+  }
+
+  private static List<String> deletions(Cluster cluster) {
+    return cluster.node(0).logLines().stream()
+        .filter(line -> line.contains("deleting the history"))
+        .toList();
   }
 
   private static String checks(Cluster cluster) throws IOException {

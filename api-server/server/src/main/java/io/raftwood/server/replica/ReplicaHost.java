@@ -268,7 +268,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   /** A quarantined replica serves no history, and nothing would expire it. */
   private static void dropHistory(ReplicaDirectory directory) {
     try {
-      directory.deleteHistory();
+      directory.deleteHistory("the replica is quarantined");
     } catch (IOException e) {
       LOG.warn("cannot delete the history in {}: {}", directory.path(), e.toString());
     }

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.StoredReplicaState;
+import io.raftwood.raft.jraft.history.ReplicaHistory;
 import io.raftwood.raft.jraft.log.ConfigurationEntries;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
@@ -103,8 +104,8 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
   }
 
   /** Only while the replica does not run. */
-  public void deleteHistory() throws IOException {
-    DurableFiles.deleteTree(history());
+  public void deleteHistory(String why) throws IOException {
+    ReplicaHistory.delete(history(), why);
   }
 
   Path meta() {
@@ -157,7 +158,7 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
     try {
       DurableFiles.deleteTree(log());
       DurableFiles.deleteTree(snapshot());
-      deleteHistory();
+      deleteHistory("the replica has left this node");
       setTrimming(false);
       for (Mark mark : Mark.values()) {
         set(mark, false);

@@ -64,7 +64,7 @@ public final class ReplicaHistory implements SnapshotListener {
     try {
       Path own = root.resolve(clusterId);
       if (!wanted || Files.notExists(own)) {
-        DurableFiles.deleteTree(root);
+        delete(root, wanted ? "the cluster has a new ID" : "history.retention is 0");
       }
       return wanted
           ? Optional.of(new ReplicaHistory(new HistoryDirectory(own), state))
@@ -73,6 +73,14 @@ public final class ReplicaHistory implements SnapshotListener {
       LOG.warn("no history is kept in {}: {}", root, e.toString());
       return Optional.empty();
     }
+  }
+
+  /** Deletes the history below {@code root}, and logs {@code why} if there is any. */
+  public static void delete(Path root, String why) throws IOException {
+    if (Files.exists(root)) {
+      LOG.warn("deleting the history in {}: {}", root, why);
+    }
+    DurableFiles.deleteTree(root);
   }
 
   /** Takes the segments that {@code storage} gives up; before that is opened. */
