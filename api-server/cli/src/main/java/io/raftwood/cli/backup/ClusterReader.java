@@ -73,6 +73,17 @@ public final class ClusterReader {
     }
   }
 
+  /** Reads one group as it is now. */
+  static void readNow(
+      CommandSession session, ClusterSummary cluster, ClusterSummary.Group group, GroupTask task)
+      throws IOException {
+    try {
+      new ClusterReader(session, cluster, Optional.empty()).read(group, task);
+    } catch (SplitException e) {
+      throw new CommandFailedException(ExitCode.UNAVAILABLE, e.getMessage());
+    }
+  }
+
   /** What a task throws to be run again, on new views. */
   public static RuntimeException startingOver(String why) {
     return new ViewsLostException(why);

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -92,11 +93,26 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
     return holders;
   }
 
+  /** The window of {@code group} that has the time {@code target}, or else the next one. */
+  Optional<RecoveryWindow> atOrAfter(String group, RecoveryTarget target) {
+    return onAll(group).stream()
+        .filter(window -> window.open() || window.hasPassed(target))
+        .findFirst();
+  }
+
+  /** Whether it is certain that no node can replay {@code group} to {@code target}. */
+  boolean hasDropped(String group, RecoveryTarget target) {
+    return silent.isEmpty() && onAll(group).stream().noneMatch(window -> window.admits(target));
+  }
+
+  private List<RecoveryWindow> onAll(String group) {
+    return RecoveryWindow.merged(
+        nodes.keySet().stream().flatMap(node -> on(node, group).stream()).toList());
+  }
+
   /** What all nodes together have of {@code group}, as a predicate of a sentence. */
   String range(String group) {
-    List<RecoveryWindow> all =
-        RecoveryWindow.merged(
-            nodes.keySet().stream().flatMap(node -> on(node, group).stream()).toList());
+    List<RecoveryWindow> all = onAll(group);
     return all.isEmpty()
         ? "is empty"
         : all.stream()
@@ -131,7 +147,7 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
         Cell.of("last", window.toIndex()));
   }
 
-  private static String from(RecoveryWindow window) {
+  static String from(RecoveryWindow window) {
     return Instant.ofEpochMilli(window.fromMillis()).toString();
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.RecoveryTarget;
+import io.raftwood.raft.RecoveryWindow;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,12 +30,14 @@ final class PastReader {
   /** The stored lag is an upper bound with a margin, so a smaller one means nothing. */
   private static final long SKEW_MILLIS_MIN = 2000;
 
+  private static final int ATTEMPTS = 3;
+
   private final CommandSession session;
   private final TransferProgress pace;
   private final ClusterSummary cluster;
   private final PastMoment moment;
-  private final ClusterWindows windows;
   private final Map<String, Long> chosen = new TreeMap<>();
+  private ClusterWindows windows;
 
   /** The time of the latest named entry so far. */
   private long namedMillis;
@@ -70,10 +73,68 @@ final class PastReader {
     return chosen.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
-  /** Runs {@code task} on one node after another, until one can be read to the end. */
+  /** Runs {@code task} on the group's past state; again if a node fails. */
   void read(ClusterSummary.Group group, ClusterReader.GroupTask task) throws IOException {
+    ClusterReader.GroupTask noting =
+        (node, reader) -> {
+          task.run(node, reader);
+          chosen.put(group.name(), reader.view().getLongValue("index"));
+          if (moment.indexes().containsKey(group.name())) {
+            namedMillis = Math.max(namedMillis, reader.view().getLongValue("clockMillis"));
+          }
+        };
+    Optional<RecoveryTarget> target = moment.targetOf(group.name());
+    if (target.isPresent()) {
+      readAt(group, target.get(), noting);
+    } else {
+      readUnnamed(group, noting, ATTEMPTS);
+    }
+  }
+
+  /**
+   * Falls back on the first later state that the group has. The last entry of a quiet group can be
+   * older than all history of a busy one, which must not keep the former from being recovered.
+   */
+  private void readUnnamed(ClusterSummary.Group group, ClusterReader.GroupTask task, int attempts)
+      throws IOException {
+    RecoveryTarget wanted = RecoveryTarget.ofTime(namedMillis);
+    Optional<RecoveryWindow> window = windows.atOrAfter(group.name(), wanted);
+    if (window.isEmpty()) {
+      ClusterReader.readNow(session, cluster, group, task);
+      warnOfLater(group, wanted, "now");
+      return;
+    }
+    RecoveryTarget target =
+        window.get().admits(wanted) ? wanted : RecoveryTarget.ofIndex(window.get().fromIndex());
+    try {
+      readAt(group, target, task);
+    } catch (CommandFailedException e) {
+      // A node at its limit drops its oldest history all the time.
+      windows = ClusterWindows.ask(session, cluster);
+      if (attempts == 1 || !windows.hasDropped(group.name(), target)) {
+        throw e;
+      }
+      readUnnamed(group, task, attempts - 1);
+      return;
+    }
+    if (!target.equals(wanted)) {
+      warnOfLater(group, wanted, ClusterWindows.from(window.get()));
+    }
+  }
+
+  private void warnOfLater(ClusterSummary.Group group, RecoveryTarget wanted, String saved) {
+    pace.end();
+    session.warn(
+        ("raftwood: warning: %s has no history for %s, so it is saved as of %s,"
+                + " without what was deleted there in between")
+            .formatted(group.name(), wanted, saved));
+  }
+
+  /** Runs {@code task} on one node after another, until one can be read to the end. */
+  private void readAt(
+      ClusterSummary.Group group, RecoveryTarget target, ClusterReader.GroupTask task)
+      throws IOException {
     String name = group.name();
-    RecoveryTarget target = moment.targetOf(name).orElse(RecoveryTarget.ofTime(namedMillis));
     int exitCode = ExitCode.FAILED;
     // A given time was checked; that of a named entry has passed, whatever this machine's clock
     // says.
@@ -112,11 +173,8 @@ final class PastReader {
         throw new CommandFailedException(ExitCode.UNAVAILABLE, "it is being split");
       }
       task.run(node, new GroupReader(session, endpoint, view));
-      chosen.put(group.name(), view.getLongValue("index"));
       if (target.isTime()) {
         skew(group.name(), ready).ifPresent(session::warn);
-      } else {
-        namedMillis = Math.max(namedMillis, view.getLongValue("clockMillis"));
       }
     } finally {
       end.run();

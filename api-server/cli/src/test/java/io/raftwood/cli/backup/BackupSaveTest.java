@@ -7,8 +7,10 @@ import com.alibaba.fastjson2.JSONObject;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.backup.ArchivePage;
+import io.raftwood.backup.HistoryViews;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
+import io.raftwood.raft.RecoveryWindow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +22,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +42,10 @@ class BackupSaveTest {
   private final List<String> calls = new ArrayList<>();
   private int groups = 2;
   private long revision = 5;
+  private final List<String> replays = new CopyOnWriteArrayList<>();
+
+  /** The time and index at which the history of data-1 begins; 0 if it has none. */
+  private volatile long oldest = 1;
 
   /** Sees each call, such as "n0 page", before it is answered; may return an error. */
   private volatile UnaryOperator<String> script = call -> "";
@@ -151,6 +159,52 @@ class BackupSaveTest {
     assertThat(CliRun.of("backup", "inspect", "-").err()).contains("not a pipe");
   }
 
+  @Test
+  void aGroupThatIsNotNamedIsSavedAtTheTimeOfTheNamedEntry() {
+    assertThat(saveAt("data-0=7", 0).err()).isEmpty();
+    assertThat(replays).containsExactly("data-0&index=7", "data-1&time=1000");
+  }
+
+  @Test
+  void aPositionIsTakenAlthoughAnotherGroupsHistoryBeginsLater() {
+    oldest = 2000;
+    assertThat(saveAt("1970-01-01T00:00:01Z", 1).err()).contains("outside the history of data-1");
+    assertThat(saveAt("data-0=7", 0).err())
+        .contains("warning: data-1", "as of 1970-01-01T00:00:02Z");
+    assertThat(replays).containsExactly("data-0&index=7", "data-1&index=2000");
+  }
+
+  @Test
+  void aPositionIsTakenAlthoughAnotherGroupDropsHistoryMeanwhile() {
+    script =
+        call -> {
+          oldest = call.endsWith("page") ? 3000 : oldest;
+          return "";
+        };
+    assertThat(saveAt("data-0=7", 0).err()).contains("as of 1970-01-01T00:00:03Z");
+  }
+
+  @Test
+  void aPositionIsTakenAlthoughAnotherGroupHasNoHistory() {
+    oldest = 0;
+    assertThat(saveAt("data-1=7", 1).err()).contains("outside the history of data-1");
+    assertThat(saveAt("data-0=7", 0).err()).contains("warning: data-1", "as of now");
+    assertThat(manifest().getJSONArray("parts")).hasSize(4);
+  }
+
+  @Test
+  void aFailedReplayIsNoReasonToSaveALaterMoment() {
+    script = call -> call.endsWith("replay") && !replays.isEmpty() ? "forbidden:admin" : "";
+    assertThat(save("--at=data-0=7").err()).contains("no node could replay data-1");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private CliRun saveAt(String moment, int exitCode) {
+    CliRun run = save("--at=" + moment);
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
+    return run;
+  }
+
   private CliRun piped(int exitCode) throws IOException {
     CliRun run = CliRun.of("backup", "save", "-", "-e", address(0));
     assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
@@ -162,8 +216,10 @@ class BackupSaveTest {
     return directory.resolve("backup").toString();
   }
 
-  private CliRun save() {
-    return CliRun.of("backup", "save", file(), "-e", address(0));
+  private CliRun save(String... options) {
+    return CliRun.of(
+        Stream.concat(Stream.of("backup", "save", file(), "-e", address(0)), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private JSONObject manifest() {
@@ -212,8 +268,26 @@ class BackupSaveTest {
       case "open" -> views;
       case "databases" -> Map.of("databases", List.of());
       case "begin" -> views.get(Integer.parseInt(query.replace("group=data-", "")));
+      case "history" -> history();
+      case "replay" -> replay(query.replaceFirst(".*group=", ""));
       default -> List.of();
     };
+  }
+
+  private Object history() {
+    LongFunction<List<RecoveryWindow>> since =
+        from -> from == 0 ? List.of() : List.of(new RecoveryWindow(from, from, 9000, 9000, true));
+    return new HistoryViews.Kept(
+        1, 1, 1, Map.of("data-0", since.apply(1), "data-1", since.apply(oldest)));
+  }
+
+  /** Every entry has the time 1000. */
+  private Object replay(String order) {
+    replays.add(order);
+    int group = order.startsWith("data-0") ? 0 : 1;
+    return group == 1 && Long.parseLong(order.replaceFirst(".*=", "")) < oldest
+        ? Map.of("state", "failed", "reason", "outside this node's history")
+        : Map.of("state", "ready", "view", view(group).fluentPut("clockMillis", 1000));
   }
 
   private JSONObject view(int group) {
