@@ -57,7 +57,7 @@
           - admin
           - nodes
           - "{{ item }}"
-          - "{{ name }}"
+          - "{{ remove_name }}"
           - --wait
           - --wait-timeout
           - "{{ raftwood_copy_seconds }}"
@@ -69,9 +69,9 @@
       loop:
         - drain
         - remove
-      when: name | string in raftwood_members
+      when: remove_name | string in raftwood_members
       vars:
-        name: "{{ hostvars[node].raftwood_node_name | default(node) }}"
+        remove_name: "{{ hostvars[node].raftwood_node_name | default(node) }}"
 
     - name: Check that all replicas are equal
       ansible.builtin.include_role:

@@ -3,10 +3,12 @@
 Ansible's own filter bool will not do: it takes "y", "t" and every typo for false.
 """
 
-from io import StringIO
+import json
+import re
+from typing import Any
 
+import yaml  # type: ignore[import]
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict
-from ansible.module_utils.common.yaml import yaml_load
 
 
 def to_bool(value):
@@ -15,7 +17,7 @@ def to_bool(value):
 
 def to_list(value):
     if isinstance(value, str):
-        return yaml_load(StringIO(value)) if value.startswith("[") else value.replace(",", " ").split()
+        return yaml.safe_load(value) if value.startswith("[") else value.replace(",", " ").split()
     return list(value or [])
 
 
@@ -23,6 +25,19 @@ def to_dict(value):
     return check_type_dict(value or {})
 
 
+def unquote_numbers(value: Any) -> Any:
+    """A calculation gives a string before ansible-core 2.19, and a number since. A node reads both alike."""
+    if isinstance(value, dict):
+        return {key: unquote_numbers(each) for key, each in value.items()}
+    is_number = isinstance(value, str) and re.fullmatch(r"-?(0|[1-9][0-9]*)([.][0-9]+)?", value)
+    return json.loads(value) if is_number and str(json.loads(value)) == value else value
+
+
 class FilterModule:
     def filters(self):
-        return {"raftwood_bool": to_bool, "raftwood_list": to_list, "raftwood_dict": to_dict}
+        return {
+            "raftwood_bool": to_bool,
+            "raftwood_list": to_list,
+            "raftwood_dict": to_dict,
+            "raftwood_unquote_numbers": unquote_numbers,
+        }

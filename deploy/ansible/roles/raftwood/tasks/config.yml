@@ -12,7 +12,8 @@
 
 - name: Write the secrets
   ansible.builtin.copy:
-    content: "{{ item.content }}"
+    # Without the filter, ansible-core before 2.19 reformats a text that looks like JSON.
+    content: "{{ item.content | string if item.content is string else item.content }}"
     dest: /etc/raftwood/secrets/{{ item.name }}
     owner: root
     group: raftwood

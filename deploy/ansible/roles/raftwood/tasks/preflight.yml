@@ -2,13 +2,16 @@
 - name: Check the variables
   ansible.builtin.import_tasks: variables.yml
 
+# The variables can overrule the facts. They come second, because reading a fact through one is deprecated.
 - name: Check that the host will do
   ansible.builtin.assert:
     that:
-      - ansible_service_mgr == 'systemd'
-      - ansible_architecture == ('aarch64' if 'aarch64' in raftwood_tarball | basename else 'x86_64')
+      - ansible_facts.service_mgr | default('') == 'systemd' or ansible_service_mgr | default('') == 'systemd'
+      - ansible_facts.architecture | default('') == wanted or ansible_architecture | default('') == wanted
     fail_msg: The host needs systemd, and the architecture of raftwood_tarball (x86_64 or aarch64).
     quiet: true
+  vars:
+    wanted: "{{ 'aarch64' if 'aarch64' in raftwood_tarball | basename else 'x86_64' }}"
 
 - name: Check that the addresses are allowed
   ansible.builtin.assert:

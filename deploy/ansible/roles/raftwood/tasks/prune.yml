@@ -11,6 +11,7 @@
     state: absent
   loop: "{{ raftwood_old[(raftwood_keep_releases | int - 1) :] }}"
   vars:
+    # Not the filter difference, which loses the order from ansible-core 2.16 on.
     raftwood_old: >-
       {{ raftwood_releases.files | sort(attribute='ctime', reverse=true) | map(attribute='path')
-      | difference([raftwood_release_dir]) }}
+      | reject('equalto', raftwood_release_dir) | list }}

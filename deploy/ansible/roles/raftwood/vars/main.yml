@@ -37,6 +37,7 @@ raftwood_unpacked: "{{ raftwood_installed.stat.exists or not ansible_check_mode 
 raftwood_encrypted: "{{ raftwood_tls_now | default(raftwood_tls_found) in ['dial', 'require'] }}"
 
 # All nodes, in the inventory's order. A port that stands at this host alone does not count for the others.
+# A name or address may need a fact of a host outside the play. It then gets a value that the program refuses, not the default.
 raftwood_nodes: >-
   {%- set own = hostvars[inventory_hostname] -%}
   {%- set http = 8082 if own.raftwood_http_port is defined else raftwood_http_port -%}
@@ -45,8 +46,8 @@ raftwood_nodes: >-
   {%- set nodes = [] -%}
   {%- for host in groups['raftwood'] -%}
   {%- set its = hostvars[host] -%}
-  {%- set address = its.raftwood_address | default(its.ansible_host | default(host)) -%}
-  {%- set name = its.raftwood_node_name | default(host) | string -%}
+  {%- set address = its.raftwood_address | default('<undefined>' if 'raftwood_address' in its else its.ansible_host | default(host)) -%}
+  {%- set name = its.raftwood_node_name | default('<undefined>' if 'raftwood_node_name' in its else host) | string -%}
   {%- set raft_port = its.raftwood_raft_port | default(raft) | int -%}
   {%- set plain = address ~ ':' ~ its.raftwood_http_port | default(http) | int -%}
   {%- set encrypted = 'https://' ~ address ~ ':' ~ its.raftwood_https_port | default(https) | int -%}
