@@ -153,12 +153,13 @@ play() {
   local name=$1
   shift
   (cd "$repo/deploy/ansible" && in_lab env ANSIBLE_CONFIG="$repo/deploy/ansible/ansible.cfg" ANSIBLE_NOCOLOR=1 \
-    ANSIBLE_LOCAL_TEMP="$work/ansible" ansible-playbook -i "$work/inventory" "$name.yml" \
+    ANSIBLE_LOCAL_TEMP="$work/ansible" "$ansible_playbook" -i "$work/inventory" "$name.yml" \
     -e "raftwood_tarball=${raftwood_tarball:-$deployed}" "$@") </dev/null >"$work/play.log" 2>&1
 }
 must_play() {
   local began=$SECONDS
   play "$@" || { tail -n 60 "$work/play.log" >&2 && fail "$1.yml"; }
+  ! grep -E 'DEPRECATION|reserved name' "$work/play.log" >&2 || fail "$1.yml causes a warning"
   sed -n '/^PLAY RECAP/,$p' "$work/play.log" | sed '/^$/d'
   say "$1.yml took $((SECONDS - began)) s"
 }
