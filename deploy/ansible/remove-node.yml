@@ -8,6 +8,8 @@
   module_defaults:
     ansible.builtin.setup:
       gather_subset: ["!all", "min"]
+  # In newer versions of Ansible, any_errors_fatal alone goes on to the next play if a host is unreachable.
+  max_fail_percentage: 0
   any_errors_fatal: true
   tasks:
     - name: Check the variables

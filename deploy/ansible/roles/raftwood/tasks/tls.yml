@@ -37,6 +37,8 @@
       register: raftwood_peer_configs
       failed_when: false
       ignore_unreachable: true
+      # Or a lost host would end the play all the same.
+      any_errors_fatal: false
 
     - name: Check that they will understand this one
       ansible.builtin.assert:
