@@ -185,6 +185,7 @@ class TransferCommandsTest {
     node = RunningEndpoint.start();
     assertThat(node.address()).isNotEqualTo(address);
     // The cluster answers, but its group is on nodes that do not.
+    node.listClosedPorts();
     assertThat(run("export", file.toString(), "--timeout", "1").exitCode()).isEqualTo(3);
     assertThat(files()).isEmpty();
     node.isListed();

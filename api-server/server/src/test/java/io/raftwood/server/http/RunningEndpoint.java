@@ -92,6 +92,11 @@ public final class RunningEndpoint implements AutoCloseable {
     server.admin.hosts(server.port() - 1);
   }
 
+  /** From now on the cluster map names closed ports, not those of a developer's own cluster. */
+  public void listClosedPorts() {
+    server.admin.hosts(0);
+  }
+
   /** From now on {@code node}, n1 or n2, does not answer peer reads. */
   public void stop(String node) {
     server.groups.stop(node);
