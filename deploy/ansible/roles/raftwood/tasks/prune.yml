@@ -11,7 +11,7 @@
     state: absent
   loop: "{{ raftwood_old[(raftwood_keep_releases | int - 1) :] }}"
   vars:
-    # Not the filter difference, which loses the order from ansible-core 2.16 on.
+    # Not the filter difference, which loses the order in newer versions of ansible-core.
     raftwood_old: >-
       {{ raftwood_releases.files | sort(attribute='ctime', reverse=true) | map(attribute='path')
       | reject('equalto', raftwood_release_dir) | list }}
