@@ -2,9 +2,7 @@ package io.raftwood.raft.jraft.patch;
 
 import io.netty.channel.Channel;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -13,39 +11,24 @@ import java.util.function.Supplier;
  * anything replies there, and among containers that may be another node.
  */
 final class MovedPeers {
-  static final long CHECK_SECONDS = 5;
+  static final long CHECK_SECONDS = 2;
 
   private MovedPeers() {}
 
-  /** The addresses of {@code host}; none if it cannot be resolved now. Blocks. */
-  static List<InetAddress> resolve(String host) {
-    try {
-      return List.of(InetAddress.getAllByName(host));
-    } catch (UnknownHostException e) {
-      return List.of();
-    }
-  }
-
   /**
-   * Checks {@code channel}, which leads to {@code connected}, until it is closed. An outage of DNS
-   * closes nothing.
+   * Checks {@code channel}, which leads to {@code connected}, until it is closed.
    *
-   * @param lookups where {@code addresses} may block
+   * @param addresses of its host name; must not block
    */
-  static void watch(
-      Channel channel,
-      InetAddress connected,
-      Supplier<List<InetAddress>> addresses,
-      Executor lookups) {
+  static void watch(Channel channel, InetAddress connected, Supplier<List<InetAddress>> addresses) {
     Runnable check =
         () -> {
-          List<InetAddress> now = addresses.get();
-          if (!now.isEmpty() && !now.contains(connected)) {
+          if (!addresses.get().contains(connected)) {
             channel.close();
           } else if (channel.isOpen()) {
-            watch(channel, connected, addresses, lookups);
+            watch(channel, connected, addresses);
           }
         };
-    channel.eventLoop().schedule(() -> lookups.execute(check), CHECK_SECONDS, TimeUnit.SECONDS);
+    channel.eventLoop().schedule(check, CHECK_SECONDS, TimeUnit.SECONDS);
   }
 }

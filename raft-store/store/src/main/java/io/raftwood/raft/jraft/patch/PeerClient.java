@@ -59,7 +59,7 @@ public final class PeerClient extends RpcClient {
     InetSocketAddress remote = connection.getRemoteAddress();
     if (remote != null && !remote.getAddress().getHostAddress().equals(host)) {
       MovedPeers.watch(
-          connection.getChannel(), remote.getAddress(), () -> MovedPeers.resolve(host), DIALERS);
+          connection.getChannel(), remote.getAddress(), () -> HostAddresses.OF_PEERS.known(host));
     }
   }
 
@@ -85,6 +85,7 @@ public final class PeerClient extends RpcClient {
       option(BoltClientOption.NETTY_BUFFER_HIGH_WATER_MARK, Integer.MAX_VALUE);
     }
     super.startup();
+    PeerConnections.install(this);
     rpcRemoting = new LoopRemoting(this);
   }
 
@@ -162,10 +163,6 @@ public final class PeerClient extends RpcClient {
   private void connectNow(String address, int millis)
       throws RemotingException, InterruptedException {
     Url url = getAddressParser().parse(address);
-    if (getConnectionManager().get(address) == null) {
-      // Into the JVM's cache: netty would wait for DNS on a thread that other connections need.
-      MovedPeers.resolve(url.getIp());
-    }
     try {
       if (getConnection(url, millis) == null) {
         DeadPools.forget(getConnectionManager(), url);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,13 +14,12 @@ class MovedPeersTest {
   private List<InetAddress> addresses = List.of();
 
   @Test
-  void closesAConnectionOnlyWhenItsNameLeadsElsewhere() {
-    InetAddress old = MovedPeers.resolve("127.0.0.1").get(0);
-    InetAddress next = MovedPeers.resolve("127.0.0.2").get(0);
-    MovedPeers.watch(channel, old, () -> addresses, Runnable::run);
+  void closesAConnectionOnlyWhenItsNameLeadsElsewhere() throws UnknownHostException {
+    InetAddress old = InetAddress.getByName("127.0.0.1");
+    InetAddress next = InetAddress.getByName("127.0.0.2");
+    MovedPeers.watch(channel, old, () -> addresses);
 
     assertThat(staysOpenWith(old)).isTrue();
-    assertThat(staysOpenWith()).isTrue();
     assertThat(staysOpenWith(next, old)).isTrue();
     assertThat(staysOpenWith(next)).isFalse();
   }
