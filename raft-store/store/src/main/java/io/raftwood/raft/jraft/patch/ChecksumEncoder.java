@@ -9,6 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.raftwood.raft.TestFault;
 import java.io.Serializable;
+import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
@@ -28,6 +29,18 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
   @Override
   public void encode(ChannelHandlerContext context, Serializable message, ByteBuf out)
       throws Exception {
+    Optional<RpcCommand> padding = Padding.due(context.channel(), System.nanoTime());
+    if (padding.isPresent()) {
+      write(context, padding.get(), out);
+    }
+    if (message instanceof ResponseCommand response) {
+      IncomingEntries.replied(context.channel(), response.getId());
+    }
+    write(context, message, out);
+  }
+
+  private void write(ChannelHandlerContext context, Serializable message, ByteBuf out)
+      throws Exception {
     if (message instanceof RpcCommand command) {
       // The plain encoder copies the whole message for its checksum.
       command.setProtocolSwitch(NONE);
@@ -36,9 +49,6 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
               + command.getClazzLength()
               + command.getHeaderLength()
               + command.getContentLength());
-    }
-    if (message instanceof ResponseCommand response) {
-      IncomingEntries.replied(context.channel(), response.getId());
     }
     int start = out.writerIndex();
     super.encode(context, message, out);
