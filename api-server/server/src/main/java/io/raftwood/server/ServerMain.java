@@ -9,6 +9,7 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.PatchedLibraries;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LoadedConfig;
+import io.raftwood.server.log.Logging;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.HeapSize;
@@ -60,6 +61,7 @@ public final class ServerMain {
     try {
       code = runNode(config, signal, removal);
     } finally {
+      Logging.flush();
       stopped.complete(null);
     }
     return code;
@@ -134,10 +136,10 @@ public final class ServerMain {
     try {
       if (CompletableFuture.anyOf(joined, signal).join() instanceof JoinOutcome.Refused why) {
         logRefusal(why);
-        Runtime.getRuntime().halt(EXIT_REFUSED);
+        halt(EXIT_REFUSED);
       }
     } catch (CompletionException e) {
-      Runtime.getRuntime().halt(failedStart(e));
+      halt(failedStart(e));
     }
   }
 
@@ -146,11 +148,12 @@ public final class ServerMain {
       CompletableFuture<Void> signal, CompletableFuture<Void> stopped, Duration limit) {
     signal.complete(null);
     awaitStop(stopped, limit);
+    Logging.flush();
   }
 
   private static void stopByRemoval(CompletableFuture<Void> stopped, Duration limit) {
     if (!awaitStop(stopped, limit)) {
-      Runtime.getRuntime().halt(EXIT_REFUSED);
+      halt(EXIT_REFUSED);
     }
   }
 
@@ -186,6 +189,11 @@ public final class ServerMain {
     return EXIT_FAULT;
   }
 
+  private static void halt(int code) {
+    Logging.flush();
+    Runtime.getRuntime().halt(code);
+  }
+
   private static void logRefusal(JoinOutcome.Refused why) {
     LOG.error("refused ({}): {}", why.reason(), why.message());
   }
@@ -208,13 +216,13 @@ public final class ServerMain {
     @Override
     public void fault(String what, Throwable cause) {
       LOG.error("FAULT, the node ends: {}", what, cause);
-      Runtime.getRuntime().halt(EXIT_FAULT);
+      halt(EXIT_FAULT);
     }
 
     @Override
     public void refused(JoinOutcome.Refused why) {
       logRefusal(why);
-      Runtime.getRuntime().halt(EXIT_REFUSED);
+      halt(EXIT_REFUSED);
     }
   }
 }

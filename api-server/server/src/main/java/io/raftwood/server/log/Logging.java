@@ -15,8 +15,10 @@ import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LogConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * thread-safe; call it before threads are started.
  */
 public final class Logging {
+  static final Duration FLUSH_TIME = Duration.ofSeconds(2);
+
   private static final String APPENDER = "log";
   private static final String[] QUIET = {
     "com.alipay.sofa.jraft", "io.netty", "io.undertow", "org.xnio", "org.jboss"
@@ -56,11 +60,22 @@ public final class Logging {
   /** Lets SIGHUP reopen the log file, if there is one, so that it can be rotated. */
   public static void reopenOnHangup() {
     Logger log = LoggerFactory.getLogger(Logging.class);
-    if (context().getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
-            instanceof FileAppender<?> file
+    if (queue().map(LogQueue::output).orElse(null) instanceof FileAppender<?> file
         && !HangupSignal.handle(() -> reopen(file, log))) {
       log.warn("SIGHUP cannot reopen log.file: the node was started with nohup or -Xrs");
     }
+  }
+
+  /** Before the process ends: waits briefly for the lines that are not written yet. */
+  public static void flush() {
+    queue().ifPresent(queue -> queue.flush(FLUSH_TIME));
+  }
+
+  private static Optional<LogQueue> queue() {
+    return context().getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+            instanceof LogQueue queue
+        ? Optional.of(queue)
+        : Optional.empty();
   }
 
   private static void reopen(FileAppender<?> appender, Logger log) {
@@ -93,7 +108,11 @@ public final class Logging {
     Level level = Level.valueOf(config.level().name());
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(level);
-    root.addAppender(appender(context, config));
+    LogQueue queue = new LogQueue(appender(context, config));
+    queue.setContext(context);
+    queue.setName(APPENDER);
+    queue.start();
+    root.addAppender(queue);
     context.addTurboFilter(new AuditLogFilter());
     if (level.isGreaterOrEqual(Level.INFO)) {
       for (String name : QUIET) {
@@ -139,7 +158,6 @@ public final class Logging {
     OutputStreamAppender<ILoggingEvent> appender =
         config.file().isPresent() ? toFile(config.file().get()) : toStandardError();
     appender.setContext(context);
-    appender.setName(APPENDER);
     appender.setEncoder(encoder(context, config.format()));
     appender.start();
     if (!appender.isStarted()) {
