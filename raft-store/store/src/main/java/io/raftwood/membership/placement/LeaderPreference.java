@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
  * disk space. That voter must have been up, caught up and as warm as the leader for {@link #CALM},
  * under one leader and in the desired configuration. The wait doubles after each attempt, up to
  * {@link #CALM_MAX}, until the voter has led for {@link #TRUST}, so that leadership does not flap.
- * For one thread.
+ * Every node observes, so that the wait survives a change of the meta group's leader. For one
+ * thread.
  */
 public final class LeaderPreference {
   /** How long everything must have been as it is before the first attempt. */
@@ -48,32 +49,37 @@ public final class LeaderPreference {
    * An observation that has not changed.
    *
    * @param since when it began
-   * @param attempts how often leadership was asked for
+   * @param attempts how often the preferred voter was offered leadership, or has got it
+   * @param asked whether this node has counted a transfer that it has not seen yet
    */
-  private record Watch(Sight sight, long since, int attempts) {}
+  private record Watch(Sight sight, long since, int attempts, boolean asked) {}
 
-  /** The transfer that is due in {@code group}, if any; to be called at each tick. */
+  /** The transfer that is due in {@code group}, if any; instead of {@link #note}. */
   Optional<MembershipStep> next(String group, GroupPlacement wanted, GroupObservation seen) {
+    long now = nanoClock.getAsLong();
+    Optional<Watch> due =
+        observe(group, wanted, seen)
+            .filter(watch -> watch.sight().ready() && seen.canTakeOver(watch.sight().preferred()))
+            .filter(watch -> now - watch.since() >= calm(watch.attempts()).toNanos());
+    due.ifPresent(
+        watch -> watches.put(group, new Watch(watch.sight(), now, watch.attempts() + 1, true)));
+    return due.map(watch -> new MembershipStep.TransferLeadership(watch.sight().preferred()));
+  }
+
+  /** Notes who leads {@code group}; to be called at each tick. */
+  void note(String group, GroupPlacement wanted, GroupObservation seen) {
+    var unused = observe(group, wanted, seen);
+  }
+
+  private Optional<Watch> observe(String group, GroupPlacement wanted, GroupObservation seen) {
     if (wanted.voters().isEmpty()) {
       return Optional.empty();
     }
-    long now = nanoClock.getAsLong();
     PeerId preferred = preferred(wanted, seen);
     boolean slower = seen.warming().contains(preferred) && !seen.warming().contains(seen.leader());
     boolean ready = wanted.sameAs(seen.actual()) && seen.caughtUp(preferred, LAG) && !slower;
-    Watch watch = watch(group, new Sight(seen.leader(), preferred, ready), now);
-    Duration lasted = Duration.ofNanos(now - watch.since());
-    if (preferred.equals(seen.leader())) {
-      if (lasted.compareTo(TRUST) >= 0) {
-        watches.put(group, new Watch(watch.sight(), watch.since(), 0));
-      }
-      return Optional.empty();
-    }
-    if (!ready || !seen.canTakeOver(preferred) || lasted.compareTo(calm(watch.attempts())) < 0) {
-      return Optional.empty();
-    }
-    watches.put(group, new Watch(watch.sight(), now, watch.attempts() + 1));
-    return Optional.of(new MembershipStep.TransferLeadership(preferred));
+    Sight sight = new Sight(seen.leader(), preferred, ready);
+    return Optional.of(watches.compute(group, (name, before) -> after(before, sight)));
   }
 
   /** A leader with a full disk rejects writes that add data, whatever space the others have. */
@@ -84,15 +90,19 @@ public final class LeaderPreference {
         .orElse(wanted.voters().get(0));
   }
 
-  private Watch watch(String group, Sight sight, long now) {
-    Watch before = watches.get(group);
-    if (before != null && before.sight().equals(sight)) {
-      return before;
+  private Watch after(Watch before, Sight sight) {
+    long now = nanoClock.getAsLong();
+    if (before == null || !before.sight().preferred().equals(sight.preferred())) {
+      return new Watch(sight, now, 0, false);
     }
-    boolean sameWish = before != null && before.sight().preferred().equals(sight.preferred());
-    Watch begun = new Watch(sight, now, sameWish ? before.attempts() : 0);
-    watches.put(group, begun);
-    return begun;
+    boolean leads = sight.leader().equals(sight.preferred());
+    if (before.sight().equals(sight)) {
+      boolean trusted = leads && now - before.since() >= TRUST.toNanos();
+      return trusted ? new Watch(sight, before.since(), 0, false) : before;
+    }
+    boolean gained = leads && !before.sight().leader().equals(sight.leader());
+    int attempts = before.attempts() + (gained && !before.asked() ? 1 : 0);
+    return new Watch(sight, now, attempts, before.asked() && !gained);
   }
 
   private static Duration calm(int attempts) {
@@ -101,10 +111,5 @@ public final class LeaderPreference {
       wait = wait.multipliedBy(2);
     }
     return wait.compareTo(CALM_MAX) < 0 ? wait : CALM_MAX;
-  }
-
-  /** Drops all observations: this node no longer leads the meta group. */
-  void forget() {
-    watches.clear();
   }
 }

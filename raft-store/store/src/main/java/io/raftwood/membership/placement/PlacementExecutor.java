@@ -60,8 +60,11 @@ public final class PlacementExecutor {
   /** Starts at most one step for each group that has none in flight; the meta group goes first. */
   public void tick() {
     Optional<ClusterMap> map = directory.map();
-    if (map.isEmpty() || !leadsMeta.getAsBoolean()) {
-      preference.ifPresent(LeaderPreference::forget);
+    if (map.isEmpty()) {
+      return;
+    }
+    if (!leadsMeta.getAsBoolean()) {
+      preference.ifPresent(rule -> noteLeaders(map.get(), rule));
       return;
     }
     for (GroupRecord group : map.get().groups()) {
@@ -69,6 +72,14 @@ public final class PlacementExecutor {
       if (started && group.name().equals(ClusterMap.META_GROUP)) {
         return;
       }
+    }
+  }
+
+  private void noteLeaders(ClusterMap map, LeaderPreference rule) {
+    for (GroupRecord group : map.groups()) {
+      groups
+          .observe(map, group.name())
+          .ifPresent(seen -> rule.note(group.name(), GroupPlacement.wanted(map, group), seen));
     }
   }
 

@@ -98,10 +98,13 @@ class LeaderPreferenceTest {
   }
 
   @Test
-  void whatWasSeenBeforeAPauseDoesNotCount() {
-    assertThat(secondsUntilTransfer(TWO_LEADS, 4)).isEqualTo(-1);
-    preference.forget();
-    assertThat(secondsUntilTransfer(TWO_LEADS, 20)).isEqualTo(5);
+  void transfersThatAnotherLeaderOfMetaHasMadeCountToo() {
+    preference.note("data-0", WANTED, ONE_LEADS);
+    for (int failure = 0; failure < 3; failure++) {
+      preference.note("data-0", WANTED, TWO_LEADS);
+      preference.note("data-0", WANTED, ONE_LEADS);
+    }
+    assertThat(secondsUntilTransfer(TWO_LEADS, 400)).isEqualTo(40);
   }
 
   @Test
