@@ -76,7 +76,7 @@ spec:
             failureThreshold: 6
           {{- end }}
           readinessProbe:
-            httpGet: {path: "/readyz?voter", port: http, scheme: {{ upper $scheme }}}
+            httpGet: {path: "/readyz?voter&own", port: http, scheme: {{ upper $scheme }}}
             periodSeconds: 2
             timeoutSeconds: 5
             # An election must not take all pods out of the services.

@@ -11,7 +11,7 @@
 
 - name: Ask which nodes are ready
   ansible.builtin.uri:
-    url: "{{ item.url }}/readyz"
+    url: "{{ item.url }}/readyz?voter"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
     timeout: 10
   loop: "{{ raftwood_nodes }}"

@@ -6,7 +6,7 @@
 # A replica that is copied or replays its log takes as long as its group is large, so that stage has a limit of its own.
 - name: Wait for /readyz
   ansible.builtin.uri:
-    url: "{{ raftwood_this.url }}/readyz"
+    url: "{{ raftwood_this.url }}/readyz?voter"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
     return_content: true
     status_code: [200, 503]
@@ -26,7 +26,7 @@
 
 - name: Wait while its replicas catch up
   ansible.builtin.uri:
-    url: "{{ raftwood_this.url }}/readyz"
+    url: "{{ raftwood_this.url }}/readyz?voter"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
     return_content: true
   register: raftwood_catching_up
@@ -39,7 +39,7 @@
 
 - name: Wait for /readyz after that
   ansible.builtin.uri:
-    url: "{{ raftwood_this.url }}/readyz"
+    url: "{{ raftwood_this.url }}/readyz?voter"
     ca_path: "{{ raftwood_authority if raftwood_encrypted else omit }}"
     return_content: true
   register: raftwood_caught_up

@@ -150,7 +150,7 @@ final class WipeCommand implements Callable<Integer> {
   /** Why the node at {@code http} is not ready; empty if it is. */
   private static String state(NodeClient client, String http) {
     try {
-      ApiResponse response = client.get(http, "/readyz", ASK_TIMEOUT);
+      ApiResponse response = client.get(http, "/readyz?voter", ASK_TIMEOUT);
       return response.status() == 200 ? "" : "is not ready";
     } catch (IOException e) {
       return "does not respond";

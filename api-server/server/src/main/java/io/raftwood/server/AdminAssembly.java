@@ -16,6 +16,7 @@ import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.ChangeMetrics;
 import io.raftwood.server.admin.DivergenceAlarms;
+import io.raftwood.server.admin.LeaderlessGroups;
 import io.raftwood.server.admin.NodeAdmin;
 import io.raftwood.server.admin.NodeAlarms;
 import io.raftwood.server.admin.NodeMetrics;
@@ -98,7 +99,7 @@ record AdminAssembly(
     new DurationMetrics(replicas).register(registry);
     new StorageMetrics(node.tablets.disk()).register(registry);
     new ReadPoolMetrics(node.tablets.disk()).register(registry);
-    DiskMetrics.register(node.disk, replicas, registry);
+    DiskMetrics.register(node.disk, node.runtime.disk(), replicas, registry);
     node.machines.trees().register(registry, replicas);
     SyncMetrics.register(node.lag, registry);
     ChangeMetrics.register(feeds.records(), replicas, registry);
@@ -159,10 +160,14 @@ record AdminAssembly(
             self,
             node.cluster,
             node.board,
-            group -> node.replicas.replica(group).map(JRaftGroup::status),
+            new Readiness.Replicas(
+                group -> node.replicas.replica(group).map(JRaftGroup::status),
+                node.runtime.disk(),
+                new LeaderlessGroups(config.raft().electionTimeout(), System::nanoTime)),
             new Readiness.Meta(node.membership::startRecorded, firstUser::ready),
             new Readiness.Cache(node.cache.takesPart(), node.cache::awaited),
             NodeTls.checks(config));
+    node.membership.alsoTick(readiness::tick);
     return () -> warmth.addTo(readiness.checks());
   }
 

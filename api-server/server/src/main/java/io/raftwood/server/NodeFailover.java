@@ -10,6 +10,7 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.server.config.RedisConfig;
@@ -117,7 +118,13 @@ final class NodeFailover {
 
   private void watchLeaders(RedisEndpoint endpoint, PubSub pubSub) {
     boolean before = contact.isCutOff();
-    contact.tick(dataGroups().stream().map(GroupRecord::name).toList(), this::hasLeader);
+    List<String> groups = dataGroups().stream().map(GroupRecord::name).toList();
+    boolean stalled = givesWay();
+    if (stalled) {
+      contact.lose(groups);
+    } else {
+      contact.tick(groups, this::hasLeader);
+    }
     if (!contact.lost().isEmpty()) {
       endpoint.closeBlocked(contact.lost()::contains);
     }
@@ -125,7 +132,9 @@ final class NodeFailover {
       pubSub.cutOff();
     }
     if (contact.isCutOff() && !before) {
-      LOG.warn("cut off: no data group has a leader that this node reaches");
+      LOG.warn(
+          "cut off: {}",
+          stalled ? "the disk has stalled" : "no data group has a leader that this node reaches");
       if (config.redis().hasSentinel()) {
         // Many clients ask Sentinel again only when their connection closes.
         endpoint.clients().sessions().forEach(endpoint.clients()::kill);
@@ -133,6 +142,15 @@ final class NodeFailover {
     } else if (before && !contact.isCutOff()) {
       LOG.info("no longer cut off");
     }
+  }
+
+  /** Clients leave a stalled node only if the others can serve some data without it. */
+  private boolean givesWay() {
+    DiskWatch.Verdict disk = node.runtime.disk().verdict();
+    return disk.stalled()
+        && dataGroups().stream()
+            .map(group -> group.voters().stream().flatMap(name -> node.cluster.node(name).stream()))
+            .anyMatch(voters -> disk.hasSounderMajority(voters.map(NodeRecord::peer).toList()));
   }
 
   /** A learner names a dead leader until there is a new one. */

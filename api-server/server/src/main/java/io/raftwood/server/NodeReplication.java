@@ -22,6 +22,8 @@ import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.cache.CacheMembership;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
+import io.raftwood.server.disk.DiskProbe;
+import io.raftwood.server.disk.StallGuard;
 import io.raftwood.server.member.NodeLevels;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.NodeSubscriptions;
@@ -66,6 +68,8 @@ final class NodeReplication implements AutoCloseable {
   final NodeSubscriptions subscriptions;
   final GroupMachines machines;
   final DiskGuard disk;
+  private final DiskProbe probe;
+  private final StallGuard stalls;
   final ReplicaHost replicas;
   final VoterLag lag;
   final NodeMembership membership;
@@ -95,6 +99,9 @@ final class NodeReplication implements AutoCloseable {
             .counting(cluster.crossings(), this::leads);
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
     disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
+    probe = new DiskProbe(directory.resolve(ServerNode.TABLETS), runtime.disk());
+    var peers = new StallGuard.Peers(self, cluster::nodes, board, runtime.transport());
+    stalls = new StallGuard(runtime.disk(), tablets.disk(), config.raft().electionTimeout(), peers);
     replicas =
         new ReplicaHost(
             runtime,
@@ -133,6 +140,12 @@ final class NodeReplication implements AutoCloseable {
       runtime.serveCli(membership.peerChanges());
     }
     cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
+  }
+
+  void watchDisk() {
+    disk.start();
+    probe.start();
+    stalls.start();
   }
 
   /** Routes this node's requests, and serves those that other nodes forward. */
@@ -179,6 +192,8 @@ final class NodeReplication implements AutoCloseable {
   void stopTasks() {
     membership.close();
     disk.close();
+    probe.close();
+    stalls.close();
     cache.close();
   }
 

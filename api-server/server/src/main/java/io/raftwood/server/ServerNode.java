@@ -158,7 +158,7 @@ public final class ServerNode implements AutoCloseable {
 
   /** Opens the ports and joins the cluster. The future completes when that has ended. */
   CompletableFuture<JoinOutcome> start() {
-    node.disk.start();
+    node.watchDisk();
     archives.start(node.registry);
     node.tablets.keepCompactionsWithin(node.disk::compactionBytes);
     try {

@@ -45,7 +45,7 @@ public record GroupHealth(
     Map<String, String> lacking = new LinkedHashMap<>();
     for (String voter : voters) {
       Optional<ReplicaStatus> replica = Optional.ofNullable(replicas.get(voter));
-      lack(replica, commit).ifPresent(why -> lacking.put(voter, why));
+      lack(replica, commit, leader.isPresent()).ifPresent(why -> lacking.put(voter, why));
     }
     return new GroupHealth(group.name(), leader.map(Map.Entry::getKey), voters, lacking);
   }
@@ -59,12 +59,15 @@ public record GroupHealth(
         .orElseGet(peer::toString);
   }
 
-  private static Optional<String> lack(Optional<ReplicaStatus> replica, long commit) {
+  private static Optional<String> lack(Optional<ReplicaStatus> replica, long commit, boolean led) {
     if (replica.isEmpty()) {
       return Optional.of("is down");
     }
     if (replica.get().role() == ReplicaStatus.Role.STOPPED) {
       return Optional.of("has stopped");
+    }
+    if (led && replica.get().leader().isEmpty()) {
+      return Optional.of("does not hear the leader");
     }
     return commit - replica.get().appliedIndex() > BEHIND_ENTRIES
         ? Optional.of("is behind")

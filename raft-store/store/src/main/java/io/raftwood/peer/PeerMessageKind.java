@@ -30,6 +30,8 @@ public enum PeerMessageKind {
   EVENTS(26),
   /** The sender is still warming up. */
   WARMING(17),
+  /** The sender's disk is slow, or has stalled. */
+  SLOW_DISK(40),
   /** The progress of the sender's snapshot transfers, and those it retains no log for. */
   COPY_REPORT(24),
   /** The sizes of the receiver's replicas, and its atomic requests across some cuts. */

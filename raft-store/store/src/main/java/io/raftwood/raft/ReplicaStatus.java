@@ -41,7 +41,7 @@ public record ReplicaStatus(
     CANDIDATE,
     /** Follows without a vote. */
     LEARNER,
-    /** Stopped by a fault or being stopped. */
+    /** Stopped by a fault or a stalled disk, or being stopped. */
     STOPPED
   }
 }

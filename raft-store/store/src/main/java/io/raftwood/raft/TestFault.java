@@ -68,6 +68,8 @@ public enum TestFault {
   RANGE_FLUSHES,
   /** An eviction removes the objects of the same names in the database before, too. */
   EVICT_NEIGHBOUR,
+  /** A leader whose disk has stalled does not give way. */
+  STALLED_LEADER_STAYS,
   /** A pin changes although stored keys would belong to another group. */
   PIN_UNCHECKED,
   /**

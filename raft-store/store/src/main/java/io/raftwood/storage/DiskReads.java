@@ -161,6 +161,11 @@ public final class DiskReads {
     return isSlow() ? limited(0, work) : work.get();
   }
 
+  /** Like {@link #withoutWaiting}, for a thread that must go on when a fast disk stalls. */
+  public <T> T fromCaches(Supplier<T> work) {
+    return threads > 0 ? limited(0, work) : work.get();
+  }
+
   /** Whether a miss is worth another thread. A store that has hardly missed yet assumes so. */
   public boolean isSlow() {
     return threads > 0 && meanNanos.get() > SLOW_NANOS;

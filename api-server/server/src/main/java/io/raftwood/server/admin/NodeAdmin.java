@@ -134,6 +134,7 @@ public final class NodeAdmin implements ClusterAdmin {
     all.addAll(time().alarms());
     all.addAll(cache().alarms());
     all.addAll(board.copies().alarms());
+    all.addAll(board.disks().alarms());
     if (!TestFault.activeNames().isEmpty()) {
       all.add(new Alarm("test-faults", "defective on purpose: " + TestFault.activeNames()));
     }

@@ -26,6 +26,7 @@ public final class NodeMetrics {
           "down",
           "exception",
           "history",
+          "stall",
           "test-faults",
           "time",
           "writes");

@@ -1,12 +1,14 @@
 package io.raftwood.server.admin;
 
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ public final class Readiness {
   private final String self;
   private final ClusterDirectory cluster;
   private final StatusBoard board;
-  private final Function<String, Optional<ReplicaStatus>> replicas;
+  private final Replicas replicas;
   private final Meta meta;
   private final Cache cache;
   private final List<HealthCheck> configured;
@@ -33,14 +35,13 @@ public final class Readiness {
   /**
    * Checks the node called {@code self}.
    *
-   * @param replicas the status of this node's replica of a group, by the group's name
    * @param configured additional checks, about the configuration
    */
   public Readiness(
       String self,
       ClusterDirectory cluster,
       StatusBoard board,
-      Function<String, Optional<ReplicaStatus>> replicas,
+      Replicas replicas,
       Meta meta,
       Cache cache,
       List<HealthCheck> configured) {
@@ -52,6 +53,16 @@ public final class Readiness {
     this.cache = cache;
     this.configured = configured;
   }
+
+  /**
+   * This node's replicas.
+   *
+   * @param status of the replica of a group, by the group's name
+   */
+  public record Replicas(
+      Function<String, Optional<ReplicaStatus>> status,
+      DiskWatch disk,
+      LeaderlessGroups leaderless) {}
 
   /**
    * The preconditions of readiness that depend on the meta group.
@@ -89,15 +100,40 @@ public final class Readiness {
       checks.add(
           new HealthCheck("users", false, "waiting for the list of users from the meta group"));
     }
+    DiskWatch.Verdict disk = replicas.disk().verdict();
+    if (disk.stalled()) {
+      checks.add(stalled(disk));
+    }
     for (GroupRecord group : map.map(ClusterMap::begunGroups).orElse(List.of())) {
-      checks.add(leaderKnown(group));
-      if (expectedHere(map.get(), group)) {
+      checks.add(leaderKnown(map.get(), group));
+      if (expectedHere(map.get(), group) && !disk.stalled()) {
         checks.add(replicaCurrent(group));
       }
     }
     map.flatMap(this::cacheMissing)
         .ifPresent(why -> checks.add(new HealthCheck("cache", false, why)));
     return checks;
+  }
+
+  /** Notes which groups have a leader; about twice a second, on one thread. */
+  public void tick() {
+    List<GroupRecord> groups = cluster.map().map(ClusterMap::begunGroups).orElse(List.of());
+    replicas
+        .leaderless()
+        .tick(groups.stream().map(GroupRecord::name).toList(), group -> leader(group).isPresent());
+  }
+
+  /** If all disks are as bad, clients gain nothing by leaving, and still get reads here. */
+  private HealthCheck stalled(DiskWatch.Verdict disk) {
+    boolean everywhere =
+        disk.sounder().isEmpty()
+            && cluster.nodes().stream()
+                .anyMatch(node -> !node.name().equals(self) && board.mayBeUp(node.name()));
+    return new HealthCheck(
+        "disk",
+        false,
+        "a write has waited for " + replicas.disk().waiting().toSeconds() + " s",
+        everywhere ? Probe.ALL_GROUPS : Probe.CLIENTS);
   }
 
   /** Why the node is not ready yet, if its registration or the cache's start is imminent. */
@@ -117,16 +153,38 @@ public final class Readiness {
         && (cache.takesPart() || !CacheRoster.names(group.name()));
   }
 
-  private HealthCheck leaderKnown(GroupRecord group) {
-    Optional<String> leader =
-        replicas
-            .apply(group.name())
-            .flatMap(this::leader)
-            .or(() -> board.leader(group.name(), StatusBoard.FRESH).map(NodeReport::node));
+  private HealthCheck leaderKnown(ClusterMap map, GroupRecord group) {
+    String name = "raft-leader:" + group.name();
+    Optional<String> leader = leader(group.name());
+    if (leader.isPresent()) {
+      return new HealthCheck(name, true, leader.get() + " leads");
+    }
+    boolean excusable =
+        map.dataGroups().stream().anyMatch(data -> leader(data.name()).isPresent())
+            && !isLedElsewhere(group);
     return new HealthCheck(
-        "raft-leader:" + group.name(),
-        leader.isPresent(),
-        leader.map(name -> name + " leads").orElse("no leader is known"));
+        name,
+        false,
+        "no leader is known",
+        excusable
+            ? replicas.leaderless().failsFrom(group.name(), group.voters().contains(self))
+            : Probe.CLIENTS);
+  }
+
+  /** Whether another voter follows a leader that this node does not hear. */
+  private boolean isLedElsewhere(GroupRecord group) {
+    return group.voters().stream()
+        .flatMap(node -> board.report(node, StatusBoard.FRESH).stream())
+        .flatMap(report -> report.replica(group.name()).stream())
+        .anyMatch(status -> status.role() == Role.FOLLOWER && status.leader().isPresent());
+  }
+
+  private Optional<String> leader(String group) {
+    return replicas
+        .status()
+        .apply(group)
+        .flatMap(this::leader)
+        .or(() -> board.leader(group, StatusBoard.FRESH).map(NodeReport::node));
   }
 
   /**
@@ -141,7 +199,7 @@ public final class Readiness {
 
   private HealthCheck replicaCurrent(GroupRecord group) {
     String name = "replica:" + group.name();
-    Optional<ReplicaStatus> replica = replicas.apply(group.name());
+    Optional<ReplicaStatus> replica = replicas.status().apply(group.name());
     if (replica.isEmpty()) {
       return new HealthCheck(name, false, "not started yet, or quarantined");
     }

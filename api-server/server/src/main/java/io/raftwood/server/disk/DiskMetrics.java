@@ -3,6 +3,7 @@ package io.raftwood.server.disk;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.server.replica.ReplicaHost;
 import java.util.function.DoubleSupplier;
 
@@ -10,7 +11,13 @@ import java.util.function.DoubleSupplier;
 public final class DiskMetrics {
   private DiskMetrics() {}
 
-  public static void register(DiskGuard disk, ReplicaHost replicas, PrometheusRegistry registry) {
+  public static void register(
+      DiskGuard disk, DiskWatch writes, ReplicaHost replicas, PrometheusRegistry registry) {
+    gauge(
+        registry,
+        "stall_seconds",
+        "How long the oldest write in progress has waited for the disk.",
+        () -> writes.waiting().toMillis() / 1000.0);
     gauge(
         registry,
         "room",

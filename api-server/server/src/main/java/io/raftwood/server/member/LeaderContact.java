@@ -1,6 +1,7 @@
 package io.raftwood.server.member;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +28,13 @@ public final class LeaderContact {
   private volatile boolean cutOff;
 
   public LeaderContact(Duration electionTimeout, LongSupplier nanoClock) {
-    this.patienceNanos =
-        Math.max(PATIENCE_MIN.toNanos(), ELECTION_TIMEOUTS * electionTimeout.toNanos());
+    this.patienceNanos = patience(electionTimeout).toNanos();
     this.nanoClock = nanoClock;
+  }
+
+  /** How long an election may take. */
+  public static Duration patience(Duration electionTimeout) {
+    return Collections.max(List.of(PATIENCE_MIN, electionTimeout.multipliedBy(ELECTION_TIMEOUTS)));
   }
 
   /** Notes which of the data {@code groups} have a leader now. */
@@ -46,6 +51,12 @@ public final class LeaderContact {
             .collect(Collectors.toUnmodifiableSet());
     lost = overdue;
     cutOff = overdue.size() >= Math.max(1, groups.size());
+  }
+
+  /** Takes all data {@code groups} for lost at once, until the next tick. */
+  public void lose(List<String> groups) {
+    lost = Set.copyOf(groups);
+    cutOff = true;
   }
 
   public Set<String> lost() {

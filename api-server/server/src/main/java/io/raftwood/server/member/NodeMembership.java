@@ -209,6 +209,7 @@ public final class NodeMembership implements AutoCloseable {
             newcomers::tooOld));
     runtime.serve(PeerMessageKind.REPORT, new ReportService(this::clusterId, board));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
+    runtime.serve(PeerMessageKind.SLOW_DISK, board.disks());
     runtime.serve(PeerMessageKind.COPY_REPORT, board.copies());
     runtime.serve(
         PeerMessageKind.CLUSTER_COMMAND,

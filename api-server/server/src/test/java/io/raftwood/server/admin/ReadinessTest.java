@@ -10,6 +10,8 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.raft.DiskWatch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,10 @@ class ReadinessTest {
             "n1",
             cluster,
             new StatusBoard(() -> 0),
-            group -> Optional.empty(),
+            new Readiness.Replicas(
+                group -> Optional.empty(),
+                new DiskWatch(),
+                new LeaderlessGroups(Duration.ZERO, () -> 0)),
             new Readiness.Meta(() -> true, () -> usersRead),
             new Readiness.Cache(takesPartInCache, () -> false),
             List.of());

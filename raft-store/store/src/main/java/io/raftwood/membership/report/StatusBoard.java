@@ -30,6 +30,7 @@ public final class StatusBoard {
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
   private final WarmingNodes warming;
   private final CopyReports copies;
+  private final SlowDisks disks;
 
   /** An empty board that measures age with {@code nanoClock}, monotonic nanoseconds. */
   public StatusBoard(LongSupplier nanoClock) {
@@ -37,6 +38,7 @@ public final class StatusBoard {
     this.begunNanos = nanoClock.getAsLong();
     this.warming = new WarmingNodes(nanoClock);
     this.copies = new CopyReports(nanoClock);
+    this.disks = new SlowDisks(nanoClock);
   }
 
   /** The nodes that say, beside their reports, that they are still slow. */
@@ -47,6 +49,11 @@ public final class StatusBoard {
   /** What nodes say, beside their reports, of copies of snapshots. */
   public CopyReports copies() {
     return copies;
+  }
+
+  /** What nodes say, beside their reports, of their disks. */
+  public SlowDisks disks() {
+    return disks;
   }
 
   /** How long {@code node} has said nothing; if it never did, how long this board has waited. */

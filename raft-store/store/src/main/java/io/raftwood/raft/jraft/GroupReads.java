@@ -194,7 +194,7 @@ final class GroupReads {
    */
   private boolean hasAppliedWhatFollowersMay() {
     long told = node.toldCommitted();
-    return state.applied().index() >= told || node.knownApplied() >= told;
+    return state.applied().index() >= told || node.getLastAppliedLogIndex() >= told;
   }
 
   private void renewLease(long term) {

@@ -99,7 +99,7 @@ final class Housekeepers {
       Optional<Command> command =
           proposing.contains(keeper) || backsOff(keeper)
               ? Optional.empty()
-              : reads.withoutWaiting(() -> next(keeper, view, clockMillis));
+              : reads.fromCaches(() -> next(keeper, view, clockMillis));
       if (command.isPresent()) {
         proposing.add(keeper);
         log.propose(keeper, command.get())

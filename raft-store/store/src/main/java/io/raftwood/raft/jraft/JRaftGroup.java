@@ -172,13 +172,15 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   @Override
   public boolean leads() {
-    return role.leaderTerm() >= 0;
+    return role.leaderTerm() >= 0 && !node().givesWay();
   }
 
   @Override
   public Optional<String> leader() {
     Optional<PeerId> target = control.transferTarget();
-    return target.isPresent() ? spec.nodeName().apply(target.get()) : role.leader(node());
+    return target.isPresent() && !node().givesWay()
+        ? spec.nodeName().apply(target.get())
+        : role.leader(node());
   }
 
   @Override
@@ -254,6 +256,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
       return reads.local(query, consistency, deadline, executor);
     }
+    if (node().givesWay()) {
+      return CompletableFuture.failedFuture(notLeader());
+    }
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return reads.linearizable(query, deadline, executor);
     }
@@ -269,7 +274,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
    * cause.
    */
   public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
-    return reads.byLease(reader);
+    return node().givesWay() ? Optional.empty() : reads.byLease(reader);
   }
 
   /** Runs the next page of a split's sweep. A failure recurs at the next tick, which reports it. */
@@ -281,6 +286,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   private void tick() {
     try {
+      if (node().givesWay()) {
+        proposals.failWaiting(notLeader());
+      }
       proposals.tick();
       reads.tick();
       role.time().tick();

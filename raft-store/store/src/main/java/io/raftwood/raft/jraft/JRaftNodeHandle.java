@@ -68,7 +68,7 @@ final class JRaftNodeHandle {
             index -> snapshotIndex = index,
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
-    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
+    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime, incoming);
     factory.onLargeEntryWritten(hooks.largeEntryWritten);
     history = openHistory(spec, state, files, factory, hooks.contained);
     node.start(
@@ -77,9 +77,8 @@ final class JRaftNodeHandle {
             settings,
             new GroupStateMachine(spec, state, files, role, node::announce, factory::load),
             runtime.servesCli()),
-        guard,
         factory::load,
-        runtime.alarm());
+        runtime);
     log = factory.log();
     snapshots = factory.snapshots();
     snapshotTaker =

@@ -17,6 +17,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.peer.tls.PeerTls;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.PeerChanges;
 import io.raftwood.raft.jraft.patch.FrontHandlers;
 import io.raftwood.raft.jraft.patch.PeerProtocol;
@@ -74,6 +75,7 @@ public final class JRaftRuntime implements AutoCloseable {
   private final Executor raftExecutor;
 
   private final SnapshotTraffic snapshots = new SnapshotTraffic();
+  private final DiskWatch disk = new DiskWatch();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile boolean cli;
   private volatile boolean closing;
@@ -196,6 +198,11 @@ public final class JRaftRuntime implements AutoCloseable {
   /** Runs file work of the replicas (state hashes, the scrub). */
   Executor background() {
     return files.checks();
+  }
+
+  /** Times the replicas' log writes, and tells them of a stall. */
+  public DiskWatch disk() {
+    return disk;
   }
 
   FileThreads files() {

@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
-import io.raftwood.peer.tls.PeerTls;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.log.ChecksummedVote;
@@ -41,7 +40,7 @@ final class NodeOptionsFactory {
   private static final int INSTALL_MILLIS = Integer.MAX_VALUE;
 
   private final NodeImpl node;
-  private final Optional<PeerTls> tls;
+  private final JRaftRuntime runtime;
   private final IncomingSnapshot incoming;
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
   private volatile PatchedLog mended;
@@ -49,10 +48,10 @@ final class NodeOptionsFactory {
   private volatile Runnable onLargeEntryWritten = () -> {};
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
-  /** For {@code node}, which has not been started and will talk to others as {@code tls} says. */
-  NodeOptionsFactory(NodeImpl node, Optional<PeerTls> tls, IncomingSnapshot incoming) {
+  /** For {@code node}, which has not been started. */
+  NodeOptionsFactory(NodeImpl node, JRaftRuntime runtime, IncomingSnapshot incoming) {
     this.node = node;
-    this.tls = tls;
+    this.runtime = runtime;
     this.incoming = incoming;
   }
 
@@ -89,7 +88,7 @@ final class NodeOptionsFactory {
   /** {@code cli}: whether {@code CliService} may ask the node. */
   NodeOptions options(
       ReplicaSpec spec, JRaftGroupSettings settings, StateMachine machine, boolean cli) {
-    NodeOptions options = new SecuredOptions(tls);
+    NodeOptions options = new SecuredOptions(runtime.tls());
     options.setFsm(machine);
     options.setInitialConf(
         Peers.configuration(spec.founders().voters(), spec.founders().learners()));
@@ -173,6 +172,7 @@ final class NodeOptionsFactory {
               damage -> spec.faults().fault(spec.group() + ": its log is damaged", damage),
               () -> spec.space().here().get().atMost(DiskSpace.SHORT));
       storage.serve(NodeOptionsFactory.this::written);
+      storage.timeBy(runtime.disk());
       onLogCreated.accept(storage);
       log.set(storage);
       return storage;

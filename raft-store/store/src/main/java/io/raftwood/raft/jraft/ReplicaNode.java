@@ -9,11 +9,12 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.util.ThreadId;
+import io.raftwood.raft.DiskWatch;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.PatchedNode;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
-import io.raftwood.raft.queue.BatchDelay;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -22,13 +23,13 @@ import java.util.function.Supplier;
 
 /**
  * JRaft's node, extended to restart a follower's replicator and to report its state without waiting
- * for its lock. JRaft holds that lock while it connects, for a second if a host is cut off, and the
+ * for its lock. JRaft holds that lock while it connects, and while it syncs its term, and the
  * calling thread may serve other groups too.
  */
 final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Optional<PeerId> leader = Optional.empty();
   private volatile Configuration configuration = new Configuration();
-  private volatile long applied;
+  private volatile DiskWatch disk = new DiskWatch();
   private volatile ReplicationClient client;
   private volatile Optional<CommitNotices> notices = Optional.empty();
   private volatile ReadIndexClock.Source clock = OptionalLong::empty;
@@ -38,22 +39,20 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   }
 
   /**
-   * Starts the node, which stands for election only when {@code guard} allows it.
+   * Starts the node, which stands for election only when the {@link ElectionGuard} allows it.
    *
    * @throws IllegalStateException when it cannot start; the log says why
    */
-  void start(
-      NodeOptions options,
-      ElectionGuard guard,
-      LongFunction<Optional<LogEntry>> log,
-      BatchDelay.Alarm alarm) {
+  void start(NodeOptions options, LongFunction<Optional<LogEntry>> log, JRaftRuntime runtime) {
+    disk = runtime.disk();
     if (!init(options)) {
       throw new IllegalStateException("JRaft's node " + getNodeId() + " does not start; see above");
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.loadsFrom(log);
-    client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, alarm));
-    client.stands(guard::mayStand);
+    client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, runtime.alarm()));
+    client.silentWhile(this::givesWay);
+    client.stands(runtime.guard()::mayStand);
     CommitNotices made = new CommitNotices(this, client);
     client.afterEntries(made::look);
     notices = Optional.of(made);
@@ -82,18 +81,19 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return leader;
   }
 
+  boolean isStalled() {
+    return disk.verdict().stalled();
+  }
+
   /**
-   * The last index that was applied here a moment ago, configurations among them, which JRaft
-   * applies alone. Never waits.
+   * Whether this node's disk has stalled and the other voters are better off without it. It then
+   * sends them nothing, so they elect a leader as after a partition (decision 46). Never waits.
    */
-  long knownApplied() {
-    lookIfFree(
-        () -> {
-          if (getNodeState().isActive()) {
-            applied = getLastAppliedLogIndex();
-          }
-        });
-    return applied;
+  boolean givesWay() {
+    DiskWatch.Verdict verdict = disk.verdict();
+    return verdict.stalled()
+        && verdict.hasSounderMajority(Peers.fromJRaft(knownConfiguration().getPeers()))
+        && !TestFault.STALLED_LEADER_STAYS.active();
   }
 
   /** Sees to it that a leader is elected in time. Called now and then, by one thread. */

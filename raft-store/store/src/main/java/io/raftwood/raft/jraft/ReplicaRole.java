@@ -71,7 +71,8 @@ final class ReplicaRole {
   }
 
   Role role(ReplicaNode node) {
-    if (faulted) {
+    // Reports must not count a stalled replica towards a majority, but name it while it leads.
+    if (faulted || node.givesWay() || node.isStalled() && leaderTerm < 0) {
       return Role.STOPPED;
     }
     switch (node.getNodeState()) {
@@ -139,7 +140,7 @@ final class ReplicaRole {
   /** The name of the node that leads, as far as {@code node} knows. */
   Optional<String> leader(ReplicaNode node) {
     return node.knownLeader()
-        .filter(leader -> !leader.isEmpty())
+        .filter(leader -> !leader.isEmpty() && !node.givesWay())
         .flatMap(leader -> spec.nodeName().apply(Peers.fromJRaft(leader)));
   }
 }

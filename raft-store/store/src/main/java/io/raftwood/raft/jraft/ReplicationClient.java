@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -54,6 +55,7 @@ final class ReplicationClient extends BoltRpcClient {
   private volatile AtomicLong toldClock = new AtomicLong(QueryClock.UNKNOWN);
   private volatile ReplicatorGroup replicators;
   private volatile Predicate<RequestVoteRequest> mayStand = request -> false;
+  private volatile BooleanSupplier silent = () -> false;
   private volatile LogRetention retention;
   private volatile AppendPacer.Leader pace = AppendPacer.Leader.UNPACED;
   private volatile Runnable afterEntries = () -> {};
@@ -79,6 +81,11 @@ final class ReplicationClient extends BoltRpcClient {
   /** Sets the check for whether the replica may stand for election; until then it may not. */
   void stands(Predicate<RequestVoteRequest> allowed) {
     mayStand = allowed;
+  }
+
+  /** Sends nothing while {@code condition} holds, which must not wait. */
+  void silentWhile(BooleanSupplier condition) {
+    silent = condition;
   }
 
   /** Where large entries are loaded from; until then none can be sent. */
@@ -185,6 +192,9 @@ final class ReplicationClient extends BoltRpcClient {
       InvokeCallback callback,
       long timeoutMillis)
       throws InterruptedException, RemotingException {
+    if (silent.getAsBoolean()) {
+      throw new RemotingException("not sent: this node's disk has stalled");
+    }
     if (request instanceof AppendEntriesRequest append) {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
       InvokeCallback replied = observed(append, callback);

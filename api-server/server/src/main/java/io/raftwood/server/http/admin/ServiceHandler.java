@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.admin.VoterChecks;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
@@ -48,8 +49,10 @@ public final class ServiceHandler {
   }
 
   private void readiness(ApiExchange call) {
+    Probe probe = probe(call);
     List<HealthCheck> checks = new ArrayList<>(admin.readiness());
-    if (call.query().mentions("voter")) {
+    checks.replaceAll(check -> check.in(probe));
+    if (probe != Probe.CLIENTS) {
       String self = admin.controls().node();
       admin
           .clusterMap()
@@ -71,6 +74,14 @@ public final class ServiceHandler {
     }
     text.append(ready ? "ok\n" : "not ready\n");
     call.respond(text(ready ? Outcome.OK : Outcome.NOT_READY, text.toString()));
+  }
+
+  /** Earlier releases ignore {@code own}, and so err on the strict side. */
+  private static Probe probe(ApiExchange call) {
+    if (!call.query().mentions("voter")) {
+      return Probe.CLIENTS;
+    }
+    return call.query().mentions("own") ? Probe.OWN_REPLICAS : Probe.ALL_GROUPS;
   }
 
   private static String line(HealthCheck check) {

@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.google.protobuf.CodedInputStream;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.jraft.patch.LargeEntries;
@@ -58,6 +59,8 @@ public final class DurableLogStorage implements LogStorage {
   private volatile String damage;
   private Optional<HistorySegments> history = Optional.empty();
 
+  private volatile DiskWatch disk = new DiskWatch();
+
   /** Present while {@link #getEntry} gives placeholders. */
   private volatile Optional<Consumer<List<LogEntry>>> onWritten = Optional.empty();
 
@@ -87,6 +90,11 @@ public final class DurableLogStorage implements LogStorage {
    */
   public void serve(Consumer<List<LogEntry>> written) {
     onWritten = Optional.of(written);
+  }
+
+  /** Has {@code watch} time the appends. */
+  public void timeBy(DiskWatch watch) {
+    disk = watch;
   }
 
   /** Before {@link #init}: segments that the log gives up go to {@code target}. */
@@ -233,7 +241,9 @@ public final class DurableLogStorage implements LogStorage {
       return 0;
     }
     long began = System.nanoTime();
-    boolean done = done("append to", () -> log.append(entries.get(0).getId().getIndex(), items));
+    long index = entries.get(0).getId().getIndex();
+    long bytes = items.stream().mapToLong(item -> item.content().length).sum();
+    boolean done = disk.time(bytes, () -> done("append to", () -> log.append(index, items)));
     syncs.add(System.nanoTime() - began);
     if (!done) {
       return 0;

@@ -13,8 +13,7 @@ final class ApplyBacklog {
   /** For messages that have been taken already, and for changes of role. */
   private static final int SPARE_TASKS = 256;
 
-  private static final PrivateField<FSMCaller> CALLER =
-      new PrivateField<>(NodeImpl.class, "fsmCaller");
+  static final PrivateField<FSMCaller> CALLER = new PrivateField<>(NodeImpl.class, "fsmCaller");
 
   private ApplyBacklog() {}
 

@@ -140,7 +140,19 @@ public class PatchedNode extends NodeImpl {
   /** Called when a follower is sent a read index; must not wait. */
   public void gaveReadIndex() {}
 
-  /** Like {@link #getLastCommittedIndex}, but does not wait for the node's lock. */
+  /** Never waits: JRaft's takes the lock that is held while the term is synced. */
+  @Override
+  public final long getLastCommittedIndex() {
+    return ApplyBacklog.CALLER.of(this).getLastCommittedIndex();
+  }
+
+  /** Never waits, like {@link #getLastCommittedIndex}. It counts configurations too. */
+  @Override
+  public final long getLastAppliedLogIndex() {
+    return ApplyBacklog.CALLER.of(this).getLastAppliedIndex();
+  }
+
+  /** The commit index, which the apply thread may not have been told yet. Never waits. */
   protected final long commitIndex() {
     return ReadConfirmation.COMMITTED.of(this).getLastCommittedIndex();
   }

@@ -1,0 +1,96 @@
+package io.raftwood.raft;
+
+import io.raftwood.peer.NodeAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Times a node's disk writes while they are in progress, and holds the verdict on a stall. Replicas
+ * read it where they send, so no method waits or takes a lock.
+ */
+public final class DiskWatch {
+  /** A longer gap between two ticks is a pause of the process, for which the disk is not blamed. */
+  private static final Duration STEP_MAX = Duration.ofSeconds(1);
+
+  /** How long {@link #latency} remembers a slow write. */
+  private static final Duration MEMORY = Duration.ofSeconds(10);
+
+  /** A write gets a second more for each megabyte. */
+  private static final long NANOS_PER_BYTE = 1000;
+
+  private final Set<Write> writes = ConcurrentHashMap.newKeySet();
+  private volatile long nanos;
+  private volatile Duration waiting = Duration.ZERO;
+  private volatile Duration latency = Duration.ZERO;
+  private long latencyNanos;
+  private volatile Verdict verdict = new Verdict(false, Set.of());
+
+  /**
+   * Whether the disk has stalled.
+   *
+   * @param sounder the nodes that are up and have a much faster disk; empty without a stall
+   */
+  public record Verdict(boolean stalled, Set<NodeAddress> sounder) {
+    /** Whether the sounder nodes can elect one of {@code voters} without this node. */
+    public boolean hasSounderMajority(List<PeerId> voters) {
+      long sound =
+          voters.stream()
+              .filter(voter -> sounder.contains(new NodeAddress(voter.host(), voter.port())))
+              .count();
+      return 2 * sound > voters.size();
+    }
+  }
+
+  /** Compared by identity: two writes may be due at the same time. */
+  private static final class Write {
+    final long dueNanos;
+
+    Write(long dueNanos) {
+      this.dueNanos = dueNanos;
+    }
+  }
+
+  /** Runs {@code write}, which writes and syncs so many {@code bytes}, and returns its result. */
+  public boolean time(long bytes, BooleanSupplier write) {
+    Write begun = new Write(nanos + bytes * NANOS_PER_BYTE);
+    writes.add(begun);
+    try {
+      return write.getAsBoolean();
+    } finally {
+      writes.remove(begun);
+    }
+  }
+
+  /** Lets the writes age by the time that has {@code elapsed}. For one thread. */
+  public void tick(Duration elapsed) {
+    long now = nanos + Math.min(elapsed.toNanos(), STEP_MAX.toNanos());
+    nanos = now;
+    long due = writes.stream().mapToLong(write -> write.dueNanos).min().orElse(now);
+    waiting = Duration.ofNanos(Math.max(0, now - due));
+    if (waiting.compareTo(latency) >= 0 || now - latencyNanos > MEMORY.toNanos()) {
+      latency = waiting;
+      latencyNanos = now;
+    }
+  }
+
+  /** How long the oldest write in progress has waited. */
+  public Duration waiting() {
+    return waiting;
+  }
+
+  /** The longest recent {@link #waiting}. */
+  public Duration latency() {
+    return latency;
+  }
+
+  public Verdict verdict() {
+    return verdict;
+  }
+
+  public void conclude(Verdict reached) {
+    verdict = reached;
+  }
+}
