@@ -1,5 +1,6 @@
 package io.raftwood.bench.torture;
 
+import io.raftwood.bench.torture.fault.LastingFault;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  */
 record SeededSettings(Map<String, String> servers, Duration timeout) {
   private static final String ELECTION = "raft.election-timeout";
+  private static final String IO_THREADS = "http.io-threads";
   private static final int FEW_WORKLOADS = 8;
   private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -33,9 +35,25 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
     Duration timeout = Duration.ofMillis(Long.parseLong(one(random, "700", "1500", "3000")));
     // Seldom and short: a run has many starts, and each warm-up takes a processor.
     servers.put("node.warm-up", one(random, "0s", "0s", "0s", "2s"));
-    // On two cores the default is one thread, which hides every race between connections.
-    servers.put("http.io-threads", seed % 2 == 0 ? "1" : "4");
+    servers.put(IO_THREADS, ioThreads(seed));
     return new SeededSettings(servers, timeout);
+  }
+
+  /** The default timeouts, but flushes and a snapshot while each fault lasts. */
+  static SeededSettings lasting(long seed) {
+    Map<String, String> servers = new TreeMap<>();
+    servers.put(ELECTION, LastingFault.ELECTION_TIMEOUT.toSeconds() + "s");
+    servers.put("raft.snapshot-interval", "20s");
+    servers.put("raft.snapshot-log-margin", "1000");
+    servers.put("storage.flush-interval", "10s");
+    servers.put("node.warm-up", "0s");
+    servers.put(IO_THREADS, ioThreads(seed));
+    return new SeededSettings(servers, LONGEST_TIMEOUT);
+  }
+
+  /** On two cores the default is one thread, which hides every race between connections. */
+  private static String ioThreads(long seed) {
+    return seed % 2 == 0 ? "1" : "4";
   }
 
   /**

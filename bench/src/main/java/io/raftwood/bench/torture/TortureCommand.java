@@ -4,6 +4,7 @@ import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.torture.cluster.ProgramCommand;
 import io.raftwood.bench.torture.disk.DiskLayer;
 import io.raftwood.bench.torture.fault.FaultKind;
+import io.raftwood.bench.torture.fault.LastingFault;
 import io.raftwood.bench.torture.network.Networks;
 import io.raftwood.bench.torture.report.HtmlReport;
 import io.raftwood.bench.torture.report.RunReport;
@@ -50,7 +51,8 @@ import picocli.CommandLine.Spec;
       "  raftwood torture --seed 7 --duration 60",
       "  raftwood torture --seeds 1..40 --report torture.html",
       "  raftwood torture --workload register --fault pause-leader,isolate-leader",
-      "  raftwood torture --power-cuts 20 --writes 100000"
+      "  raftwood torture --power-cuts 20 --writes 100000",
+      "  raftwood torture --lasting --fault hung-sync,large-packets --groups 1"
     })
 public final class TortureCommand implements Callable<Integer> {
   private static final int EXIT_RED = 1;
@@ -239,16 +241,14 @@ public final class TortureCommand implements Callable<Integer> {
   private TorturePlan plan(long one) {
     try {
       checkNumbers();
-      List<String> names = workloadNames();
+      List<LastingFault> lasting = faults.lasting(kinds());
       return new TorturePlan(
-          names,
-          kinds(),
-          faults.every,
-          Duration.ofSeconds(seconds),
-          rest(),
+          faults.lasting ? List.of(Workloads.STEADY) : workloadNames(),
+          faults.lasting ? lasting.stream().map(LastingFault::kind).distinct().toList() : kinds(),
+          new TorturePlan.Schedule(faults.every, Duration.ofSeconds(seconds), rest(), lasting),
           diskOptions.cuts,
           diskOptions.writes,
-          nodes(one),
+          faults.lasting ? lastingNodes() : nodes(one),
           groups,
           Networks.Choice.valueOf(networkOptions.network.toUpperCase(Locale.ROOT)),
           networkOptions.tls,
@@ -259,6 +259,18 @@ public final class TortureCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
+  }
+
+  private int lastingNodes() {
+    boolean shaped =
+        Stream.of("--workload", "--power-cuts", "--duration", "--rest")
+            .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+    if (shaped || nodes.orElse(LastingFault.NODES) != LastingFault.NODES) {
+      throw new IllegalArgumentException(
+          "--lasting has three nodes, and cannot be combined with --workload, --power-cuts,"
+              + " --duration or --rest");
+    }
+    return LastingFault.NODES;
   }
 
   private void checkNumbers() {

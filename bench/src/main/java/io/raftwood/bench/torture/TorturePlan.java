@@ -2,6 +2,7 @@ package io.raftwood.bench.torture;
 
 import io.raftwood.bench.torture.disk.DiskLayer;
 import io.raftwood.bench.torture.fault.FaultKind;
+import io.raftwood.bench.torture.fault.LastingFault;
 import io.raftwood.bench.torture.network.Networks;
 import io.raftwood.bench.torture.workload.Workloads;
 import java.time.Duration;
@@ -16,9 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param workloads by name
  * @param faults that may be injected
- * @param everyFault whether all of {@code faults} must strike, however long that takes
- * @param duration of the load under faults, unless it ends with the last power cut
- * @param rest more time without a fault before each one
+ * @param schedule when they are injected
  * @param cuts how often the power of all nodes fails instead of {@code faults}; 0 = never
  * @param writes how many operations must complete before the last cut
  * @param nodes number of nodes
@@ -33,9 +32,7 @@ import java.util.stream.Collectors;
 record TorturePlan(
     List<String> workloads,
     List<FaultKind> faults,
-    boolean everyFault,
-    Duration duration,
-    Duration rest,
+    Schedule schedule,
     int cuts,
     int writes,
     int nodes,
@@ -52,6 +49,21 @@ record TorturePlan(
     testFaults = List.copyOf(testFaults);
   }
 
+  /**
+   * When faults are injected.
+   *
+   * @param everyFault whether all faults must strike, however long that takes
+   * @param duration of the load under faults, unless it ends with the last power cut
+   * @param rest more time without a fault before each one
+   * @param lasting the faults to hold instead of the random schedule, if any
+   */
+  record Schedule(
+      boolean everyFault, Duration duration, Duration rest, List<LastingFault> lasting) {}
+
+  boolean lasting() {
+    return !schedule.lasting().isEmpty();
+  }
+
   /** Whether any fault needs disks that can fail. */
   boolean needsDisks() {
     return cuts > 0 || anyFault(FaultKind.Means.DISKS);
@@ -62,9 +74,9 @@ record TorturePlan(
     return anyFault(FaultKind.Means.CLOCKS);
   }
 
-  /** Whether any fault needs to intercept syncs. */
-  boolean needsSyncs() {
-    return anyFault(FaultKind.Means.SYNCS);
+  /** Whether any fault needs to intercept calls of the C library. */
+  boolean needsCalls() {
+    return anyFault(FaultKind.Means.CALLS);
   }
 
   /** Whether nothing happens that could depose a leader. */
@@ -74,12 +86,12 @@ record TorturePlan(
 
   /** Whether any workload needs the cache. */
   boolean needsCache() {
-    return workloads.contains(Workloads.APPEND);
+    return lasting() || workloads.contains(Workloads.APPEND);
   }
 
   /** Whether any workload has Redis clients. */
   boolean needsRedis() {
-    return workloads.stream().anyMatch(Workloads.OF_REDIS::contains);
+    return lasting() || workloads.stream().anyMatch(Workloads.OF_REDIS::contains);
   }
 
   /**
@@ -123,9 +135,7 @@ record TorturePlan(
   String command(long seed) {
     return "./raftwood torture --seed "
         + seed
-        + " --workload "
-        + String.join(",", workloads)
-        + (cuts > 0 ? " --power-cuts " + cuts + " --writes " + writes : untilTheEnd())
+        + (lasting() ? held() : " --workload " + String.join(",", workloads) + untilTheEnd())
         + " --nodes "
         + nodes
         + " --groups "
@@ -141,13 +151,32 @@ record TorturePlan(
     return choice == usual ? "" : option + choice.name().toLowerCase(Locale.ROOT);
   }
 
+  private String held() {
+    List<LastingFault> chosen = schedule.lasting();
+    boolean allTargets = chosen.equals(lastingOf(faults));
+    boolean all = chosen.equals(lastingOf(List.of(FaultKind.values())));
+    return " --lasting"
+        + (all ? "" : " --fault " + kinds())
+        + (allTargets ? "" : " --target " + chosen.get(0).target().token());
+  }
+
+  private static List<LastingFault> lastingOf(List<FaultKind> kinds) {
+    return kinds.stream().flatMap(kind -> LastingFault.of(kind).stream()).toList();
+  }
+
+  private String kinds() {
+    return faults.stream().map(FaultKind::token).collect(Collectors.joining(","));
+  }
+
   private String untilTheEnd() {
-    String kinds = faults.stream().map(FaultKind::token).collect(Collectors.joining(","));
+    if (cuts > 0) {
+      return " --power-cuts " + cuts + " --writes " + writes;
+    }
     boolean all = faults.size() == FaultKind.values().length;
-    return (all ? "" : " --fault " + (kinds.isEmpty() ? "none" : kinds))
-        + (everyFault ? " --every-fault" : "")
+    return (all ? "" : " --fault " + (faults.isEmpty() ? "none" : kinds()))
+        + (schedule.everyFault() ? " --every-fault" : "")
         + " --duration "
-        + duration.toSeconds()
-        + (rest.isZero() ? "" : " --rest " + rest.toSeconds());
+        + schedule.duration().toSeconds()
+        + (schedule.rest().isZero() ? "" : " --rest " + schedule.rest().toSeconds());
   }
 }

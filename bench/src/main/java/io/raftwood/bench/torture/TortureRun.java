@@ -17,6 +17,7 @@ import io.raftwood.bench.torture.fault.FaultCoverage;
 import io.raftwood.bench.torture.fault.FaultKind;
 import io.raftwood.bench.torture.fault.FaultSchedule;
 import io.raftwood.bench.torture.fault.PowerCuts;
+import io.raftwood.bench.torture.lasting.LastingSchedule;
 import io.raftwood.bench.torture.machine.Preloads;
 import io.raftwood.bench.torture.machine.SlowReads;
 import io.raftwood.bench.torture.network.Links;
@@ -29,6 +30,7 @@ import io.raftwood.bench.torture.workload.BackupWorkload;
 import io.raftwood.bench.torture.workload.CachesWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
 import io.raftwood.bench.torture.workload.PinsWorkload;
+import io.raftwood.bench.torture.workload.SteadyWorkload;
 import io.raftwood.bench.torture.workload.Workload;
 import io.raftwood.bench.torture.workload.Workloads;
 import java.io.IOException;
@@ -62,6 +64,7 @@ final class TortureRun {
   private final Consumer<String> progress;
   private final Timeline timeline = new Timeline();
   private final LeadersCheck leaders = new LeadersCheck();
+  private final SteadyWorkload steady = new SteadyWorkload();
   private final FailoverCheck failovers;
   private final List<CheckResult> results = new ArrayList<>();
   private final List<String> facts = new ArrayList<>();
@@ -79,7 +82,10 @@ final class TortureRun {
       Consumer<String> progress) {
     this.plan = plan;
     this.seed = seed;
-    this.settings = SeededSettings.of(seed).forLoad(plan.workloads().size(), plan.coldReads());
+    this.settings =
+        plan.lasting()
+            ? SeededSettings.lasting(seed)
+            : SeededSettings.of(seed).forLoad(plan.workloads().size(), plan.coldReads());
     this.failovers = new FailoverCheck(settings.electionTimeout());
     this.command = command;
     this.directory = directory;
@@ -130,7 +136,7 @@ final class TortureRun {
   }
 
   private Preloads preloads() throws IOException {
-    Preloads preloads = Preloads.open(plan.needsClocks(), plan.needsSyncs(), directory);
+    Preloads preloads = Preloads.open(plan.needsClocks(), plan.needsCalls(), directory);
     if (!plan.coldReads()) {
       return preloads;
     }
@@ -160,10 +166,12 @@ final class TortureRun {
   private TortureCluster newCluster(
       Network network, Disks disks, CacheDirectories memory, Preloads preloads) {
     Map<String, String> servers = servers(memory);
+    boolean names =
+        preloads.noCalls().isEmpty() && plan.faults().stream().anyMatch(FaultKind::needsHostNames);
     // Our namespaces' addresses are not loopback, but no other host can reach them.
     servers.put("insecure", Boolean.toString(network.limitation().isEmpty()));
     ClusterShape shape =
-        new ClusterShape(plan.nodes(), plan.groups(), servers, plan.jvmFlags(), plan.tls());
+        new ClusterShape(plan.nodes(), plan.groups(), servers, plan.jvmFlags(), plan.tls(), names);
     return new TortureCluster(command, network, disks, preloads, shape, directory);
   }
 
@@ -203,6 +211,7 @@ final class TortureRun {
 
   private Workload workload(String name, TortureCluster cluster) {
     return switch (name) {
+      case Workloads.STEADY -> steady;
       case Workloads.BACKUP -> new BackupWorkload(cluster::backup);
       case Workloads.CACHES -> new CachesWorkload(cluster::evictAbove);
       case Workloads.PINS ->
@@ -213,6 +222,11 @@ final class TortureRun {
 
   private void strike(TortureCluster cluster, Links links, FaultCoverage coverage)
       throws IOException, InterruptedException {
+    if (plan.lasting()) {
+      new LastingSchedule(cluster, links, timeline, steady, results::add, progress)
+          .run(plan.schedule().lasting(), coverage);
+      return;
+    }
     if (plan.cuts() > 0 && !coverage.possible().isEmpty()) {
       progress.accept(plan.cuts() + " power cuts of all nodes, " + plan.writes() + " writes");
       int between = (plan.writes() + plan.cuts() - 1) / plan.cuts();
@@ -222,9 +236,9 @@ final class TortureRun {
       }
       return;
     }
-    progress.accept(plan.duration().toSeconds() + " s of load and faults");
+    progress.accept(plan.schedule().duration().toSeconds() + " s of load and faults");
     new FaultSchedule(cluster, links, timeline, failovers, coverage, seed)
-        .run(plan.duration(), plan.rest());
+        .run(plan.schedule().duration(), plan.schedule().rest());
   }
 
   /** After the last healing all nodes must get ready by themselves. */
@@ -294,7 +308,7 @@ final class TortureRun {
   }
 
   private FaultCoverage coverage(Network network, Disks disks, Preloads preloads) {
-    FaultCoverage coverage = new FaultCoverage(plan.faults(), plan.everyFault());
+    FaultCoverage coverage = new FaultCoverage(plan.faults(), plan.schedule().everyFault());
     for (FaultKind kind : plan.faults()) {
       Optional<String> few =
           plan.nodes() < kind.nodes()
@@ -305,7 +319,7 @@ final class TortureRun {
             case PROCESSES, REQUESTS, SEQUENCE, FILES -> few;
             case NETWORK -> network.limitation().or(() -> few);
             case DISKS -> disks.limitation();
-            case SYNCS -> preloads.noSyncs().or(() -> few);
+            case CALLS -> preloads.noCalls().or(() -> few);
             case CLOCKS -> preloads.noClocks().or(() -> few);
           };
       reason.ifPresent(why -> coverage.impossible(kind, why));

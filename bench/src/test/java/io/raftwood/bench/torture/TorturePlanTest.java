@@ -24,9 +24,8 @@ class TorturePlanTest {
         new TorturePlan(
             List.of("register", "bank"),
             List.of(FaultKind.KILL_ONE, FaultKind.DEAF),
-            true,
-            Duration.ofSeconds(60),
-            Duration.ofSeconds(9),
+            new TorturePlan.Schedule(
+                true, Duration.ofSeconds(60), Duration.ofSeconds(9), List.of()),
             0,
             1,
             5,
@@ -80,7 +79,7 @@ class TorturePlanTest {
     assertThat(plan("bank", FaultKind.KILL_ALL).needsCache()).isFalse();
     assertThat(plan("bank", FaultKind.CLOCK_JUMP).needsClocks()).isTrue();
     assertThat(plan("bank", FaultKind.FLIP_LOG).needsDisks()).isFalse();
-    assertThat(plan("bank", FaultKind.SYNC_FAILS).needsSyncs()).isTrue();
+    assertThat(plan("bank", FaultKind.SYNC_FAILS).needsCalls()).isTrue();
   }
 
   @Test
@@ -95,9 +94,7 @@ class TorturePlanTest {
     return new TorturePlan(
         List.of(workload),
         List.of(faults),
-        false,
-        Duration.ofSeconds(8),
-        Duration.ZERO,
+        new TorturePlan.Schedule(false, Duration.ofSeconds(8), Duration.ZERO, List.of()),
         0,
         1,
         3,

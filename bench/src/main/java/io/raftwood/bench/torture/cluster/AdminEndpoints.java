@@ -11,13 +11,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /** One node's admin and service endpoints; a connection for each call. */
 final class AdminEndpoints {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
+  private static final Pattern SPARE = Pattern.compile("^(?!No )\\w+ nodes? may fail");
   private static final byte[] NO_BODY = new byte[0];
 
   private final NodePorts address;
@@ -31,6 +34,14 @@ final class AdminEndpoints {
     try (HustdbClient client = new HustdbClient(address.http(), TIMEOUT)) {
       return client.request("GET", "/readyz", NO_BODY).status() == 200;
     }
+  }
+
+  /** The summary of {@code /health}, if that says that a node may fail. */
+  Optional<String> spare() throws IOException {
+    JSONObject health = JSON.parseObject(ask("GET", "/health", TIMEOUT));
+    String summary = health.getString("summary");
+    boolean spare = health.getIntValue("mayFail") > 0 || SPARE.matcher(summary).find();
+    return spare ? Optional.of(summary) : Optional.empty();
   }
 
   /** What the node knows of all replicas. */

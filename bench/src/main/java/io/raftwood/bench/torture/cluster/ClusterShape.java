@@ -12,9 +12,15 @@ import java.util.TreeMap;
  * @param settings further settings of all nodes, by their dotted names
  * @param jvmFlags flags of the servers' JVMs beside the usual ones
  * @param tls whether nodes speak TLS with each other
+ * @param hostNames whether Raft addresses are names, which only the preloaded library resolves
  */
 public record ClusterShape(
-    int nodes, int groups, Map<String, String> settings, List<String> jvmFlags, boolean tls) {
+    int nodes,
+    int groups,
+    Map<String, String> settings,
+    List<String> jvmFlags,
+    boolean tls,
+    boolean hostNames) {
   public ClusterShape {
     settings = new TreeMap<>(settings);
     jvmFlags = List.copyOf(jvmFlags);

@@ -2,7 +2,6 @@ package io.raftwood.bench.torture.cluster;
 
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.KvResponse;
-import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.bench.torture.network.NodePorts;
 import java.time.Duration;
 import java.util.Arrays;
@@ -48,13 +47,6 @@ public final class LargePuts {
   }
 
   static String key(ObservedPlacement group, int number) {
-    int found = -1;
-    for (int i = 0; ; i++) {
-      String key = "large-" + i;
-      found += group.owns(SlotNames.slot(key)) ? 1 : 0;
-      if (found == number) {
-        return key;
-      }
-    }
+    return group.key("large-", number);
   }
 }

@@ -1,7 +1,8 @@
 package io.raftwood.bench.torture.cluster;
 
 import io.raftwood.bench.torture.disk.Disks;
-import io.raftwood.bench.torture.machine.SyncFaults;
+import io.raftwood.bench.torture.machine.CallFaults.Call;
+import io.raftwood.bench.torture.machine.CallFaults.Effect;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,21 +21,14 @@ public final class NodeDisks {
 
   private final Disks disks;
   private final NodeProcesses processes;
+  private final NodeCalls calls;
   private final List<TortureNode> nodes;
 
-  /** Held during a sync fault, as a node can have only one. Taken before the processes' lock. */
-  private final Object syncs = new Object();
-
-  NodeDisks(Disks disks, NodeProcesses processes, List<TortureNode> nodes) {
+  NodeDisks(Disks disks, NodeProcesses processes, NodeCalls calls, List<TortureNode> nodes) {
+    this.calls = calls;
     this.disks = disks;
     this.processes = processes;
     this.nodes = nodes;
-  }
-
-  /** An operation on a disk. */
-  @FunctionalInterface
-  private interface Change {
-    void make() throws IOException;
   }
 
   public Path data(int node) {
@@ -85,35 +79,28 @@ public final class NodeDisks {
    * @return how the node exited, for reports
    */
   public String failSyncs(int node) throws IOException {
-    Path order = nodes.get(node).syncOrder();
-    synchronized (syncs) {
-      return untilItEnds(node, () -> SyncFaults.fail(order), () -> SyncFaults.heal(order));
+    synchronized (calls) {
+      return untilItEnds(
+          node,
+          () -> calls.set(List.of(node), Call.SYNC, Effect.FAIL),
+          () -> calls.set(List.of(node), Call.SYNC, Effect.NONE));
     }
   }
 
-  private String untilItEnds(int node, Change damage, Change repair) throws IOException {
+  private String untilItEnds(int node, NodeCalls.Action damage, NodeCalls.Action repair)
+      throws IOException {
     synchronized (processes) {
       if (processes.end(node).isPresent()) {
         return NOT_RUNNING;
       }
       processes.resume(node);
       processes.expectEnd(node);
-      damage.make();
+      damage.run();
       Waits.until(END_LIMIT, () -> processes.end(node).isPresent());
       String end = ending(node, true);
       processes.kill(node);
-      repair.make();
+      repair.run();
       return end;
-    }
-  }
-
-  /** Lets every sync of a node's files take {@code delay} longer for {@code time}. */
-  public void slowSyncs(int node, Duration delay, Duration time) throws IOException {
-    Path order = nodes.get(node).syncOrder();
-    synchronized (syncs) {
-      SyncFaults.slow(order, delay);
-      Waits.pause(time);
-      SyncFaults.heal(order);
     }
   }
 

@@ -38,8 +38,12 @@ public final class NodeProcesses {
 
   /** Starts a node if it does not run; does not wait. */
   public synchronized void launch(int number) throws IOException {
+    launch(number, environment(number));
+  }
+
+  private Map<String, String> environment(int number) {
     TortureNode node = nodes.get(number);
-    launch(number, preloads.environment(node.clock(), node.data(), node.syncOrder()));
+    return preloads.environment(node.clock(), node.data(), node.calls());
   }
 
   /**
@@ -49,7 +53,7 @@ public final class NodeProcesses {
    */
   public synchronized void launchDrifting(int number, double rate) throws IOException {
     TortureNode node = nodes.get(number);
-    launch(number, preloads.drifting(rate, node.data(), node.syncOrder()));
+    launch(number, preloads.drifting(rate, node.data(), node.calls()));
   }
 
   private void launch(int node, Map<String, String> environment) throws IOException {
@@ -179,7 +183,7 @@ public final class NodeProcesses {
         Waits.until(
             limit,
             () -> {
-              NodeProcess wipe = NodeProcess.start(commands.wipe(node), log, Map.of());
+              NodeProcess wipe = NodeProcess.start(commands.wipe(node), log, environment(node));
               boolean ended = Waits.until(WIPE_LIMIT, () -> !wipe.server().running());
               wipe.kill();
               last[0] = ended ? "exit code " + wipe.server().exitCode() : "no end in " + WIPE_LIMIT;

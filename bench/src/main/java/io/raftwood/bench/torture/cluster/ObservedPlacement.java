@@ -63,7 +63,17 @@ public record ObservedPlacement(
         .allMatch(slot -> groups.stream().filter(group -> group.owns(slot)).count() == 1);
   }
 
-  boolean owns(int slot) {
+  /** One of the keys of this group that begin with {@code prefix}; another for each number. */
+  public String key(String prefix, int number) {
+    return IntStream.iterate(0, i -> i + 1)
+        .mapToObj(i -> prefix + i)
+        .filter(key -> owns(SlotNames.slot(key)))
+        .skip(number)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public boolean owns(int slot) {
     return firstSlot <= slot && slot < endSlot;
   }
 

@@ -32,6 +32,7 @@ public final class TortureCluster implements AutoCloseable {
   private final List<AdminEndpoints> admin = new ArrayList<>();
   private final Placements placements;
   private final NodeProcesses processes;
+  private final NodeCalls calls = new NodeCalls(nodes);
   private final NodeDisks disks;
   private final LargePuts largePuts;
   private final SplitChecks splits = new SplitChecks(this);
@@ -39,7 +40,7 @@ public final class TortureCluster implements AutoCloseable {
   /**
    * A cluster that does not run yet, with its files below {@code directory}.
    *
-   * @param preloads inject clock and sync faults
+   * @param preloads inject faults of clocks and calls
    */
   public TortureCluster(
       ProgramCommand command,
@@ -59,7 +60,7 @@ public final class TortureCluster implements AutoCloseable {
     }
     NodeCommands commands = new NodeCommands(command, network, shape.jvmFlags(), nodes);
     this.processes = new NodeProcesses(commands, preloads);
-    this.disks = new NodeDisks(disks, processes, nodes);
+    this.disks = new NodeDisks(disks, processes, calls, nodes);
     this.placements = new Placements(admin, processes::responding);
     this.largePuts = new LargePuts(nodes.stream().map(TortureNode::address).toList(), placements);
   }
@@ -121,6 +122,10 @@ public final class TortureCluster implements AutoCloseable {
     return disks;
   }
 
+  public NodeCalls calls() {
+    return calls;
+  }
+
   /** Offsets a node's wall clock by {@code seconds}, with effect within about a second. */
   public void setClock(int node, long seconds) throws IOException {
     FakeClocks.set(nodes.get(node).clock(), seconds);
@@ -147,6 +152,11 @@ public final class TortureCluster implements AutoCloseable {
   /** Whether one node says that it is ready. */
   public boolean ready(int node) throws IOException {
     return admin.get(node).ready();
+  }
+
+  /** The summary of one node's {@code /health}, if that says that a node may fail. */
+  public Optional<String> spare(int node) throws IOException {
+    return admin.get(node).spare();
   }
 
   /**

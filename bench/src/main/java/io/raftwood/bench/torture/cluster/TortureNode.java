@@ -1,5 +1,6 @@
 package io.raftwood.bench.torture.cluster;
 
+import io.raftwood.bench.torture.machine.CallFaults;
 import io.raftwood.bench.torture.network.NodePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +41,9 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     return directory.resolve("clock");
   }
 
-  /** The file that sets the node's sync fault, if syncs can be intercepted. */
-  Path syncOrder() {
-    return directory.resolve("syncs");
+  /** The file that sets the faults of the node's calls, if these can be intercepted. */
+  Path calls() {
+    return directory.resolve("calls");
   }
 
   Path log() {
@@ -57,16 +58,14 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     values.put("node.data-dir", data().toString());
     values.put("http.host", address.host());
     values.put("http.port", Integer.toString(address.httpPort()));
-    values.put("raft.host", address.host());
+    values.put("raft.host", raftHost(shape));
     values.put("raft.port", Integer.toString(address.raftPort()));
     // Only if the run has asked for it: older builds do not know this setting.
     values.computeIfPresent(REDIS_PORT, (name, any) -> Integer.toString(address.redisPort()));
     values.put("cluster.data-groups", Integer.toString(shape.groups()));
     values.put(
         "cluster.initial-nodes",
-        all.stream()
-            .map(one -> one.name + "=" + one.address.httpText() + "/" + one.address.raftText())
-            .collect(Collectors.joining(",")));
+        all.stream().map(one -> one.member(shape)).collect(Collectors.joining(",")));
     if (shape.tls()) {
       values.putAll(Certificates.SETTINGS);
     }
@@ -75,6 +74,14 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
         (key, value) ->
             yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
     Files.writeString(config(), yaml);
+  }
+
+  private String raftHost(ClusterShape shape) {
+    return shape.hostNames() ? CallFaults.hostName(address.host()) : address.host();
+  }
+
+  private String member(ClusterShape shape) {
+    return name + "=" + address.httpText() + "/" + raftHost(shape) + ":" + address.raftPort();
   }
 
   /**

@@ -20,8 +20,7 @@ final class ClockFaults {
   private ClockFaults() {}
 
   /** One node's wall clock jumps hours ahead or back, and returns. */
-  static String jump(FaultContext strike) throws IOException {
-    int node = strike.oftenLeader();
+  static String jump(FaultContext strike, int node) throws IOException {
     int hours = 1 + strike.random().nextInt(HOURS_MAX);
     long seconds = Duration.ofHours(strike.random().nextBoolean() ? hours : -hours).toSeconds();
     strike.cluster().setClock(node, seconds);

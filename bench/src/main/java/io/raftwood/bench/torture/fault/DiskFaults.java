@@ -1,5 +1,7 @@
 package io.raftwood.bench.torture.fault;
 
+import io.raftwood.bench.torture.machine.CallFaults.Call;
+import io.raftwood.bench.torture.machine.CallFaults.Effect;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,8 @@ final class DiskFaults {
   /** A node's syncs take longer. */
   static String slowSyncs(FaultContext strike, int node) throws IOException {
     int millis = SYNC_MIN_MILLIS + strike.random().nextInt(SYNC_MAX_MILLIS - SYNC_MIN_MILLIS + 1);
-    strike.cluster().disks().slowSyncs(node, Duration.ofMillis(millis), strike.length());
+    Effect delay = Effect.delay(Duration.ofMillis(millis));
+    strike.cluster().calls().hinder(List.of(node), Call.SYNC, delay, strike::last);
     return strike.cluster().name(node) + " by " + millis + " ms";
   }
 }

@@ -1,6 +1,8 @@
 package io.raftwood.bench.torture.fault;
 
 import io.raftwood.bench.torture.disk.StoppedNodeFiles;
+import io.raftwood.bench.torture.machine.CallFaults.Call;
+import io.raftwood.bench.torture.machine.CallFaults.Effect;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +24,8 @@ final class FaultActions {
       case REQUESTS -> requests(kind, strike);
       case SEQUENCE -> sequence(kind, strike);
       case NETWORK -> network(kind, strike);
-      case DISKS, SYNCS -> disk(kind, strike);
+      case DISKS -> disk(kind, strike);
+      case CALLS -> calls(kind, strike);
       case FILES -> files(kind, strike);
       case CLOCKS -> clocks(kind, strike);
     };
@@ -39,6 +42,7 @@ final class FaultActions {
       case PAUSE_LEADER -> ProcessFaults.pause(strike, List.of(strike.leader()), runTime);
       case PAUSE_MAJORITY -> ProcessFaults.pause(strike, strike.majority(), runTime);
       case RESTART_LOOP -> ProcessFaults.restartLoop(strike);
+      case FREEZE_LOOP -> ProcessFaults.freezeLoop(strike);
       default -> throw new IllegalArgumentException(kind + " is no fault of processes");
     };
   }
@@ -70,15 +74,22 @@ final class FaultActions {
     return switch (kind) {
       case ISOLATE_ONE -> NetworkFaults.isolate(strike, strike.anyNode());
       case ISOLATE_LEADER -> NetworkFaults.isolate(strike, strike.leader());
-      case DEAF -> NetworkFaults.deafen(strike);
-      case MUTE -> NetworkFaults.mute(strike);
+      case DEAF -> NetworkFaults.deafen(strike, strike.oftenLeader());
+      case MUTE -> NetworkFaults.mute(strike, strike.oftenLeader());
       case MAJORITY_RING -> NetworkFaults.majorityRing(strike);
       case BRIDGE -> NetworkFaults.bridge(strike);
-      case PACKET_LOSS -> NetworkFaults.losePackets(strike);
-      case SLOW_LINK -> NetworkFaults.slowLink(strike);
       case SWIZZLE_CLOG -> NetworkFaults.swizzleClog(strike);
-      case FLIP_MESSAGE -> NetworkFaults.flipMessages(strike);
       case SPLIT_CHANGE -> VoterChangeFaults.split(strike);
+      default -> packets(kind, strike);
+    };
+  }
+
+  private static String packets(FaultKind kind, FaultContext strike) throws IOException {
+    return switch (kind) {
+      case PACKET_LOSS -> NetworkFaults.losePackets(strike, 5 + strike.random().nextInt(30));
+      case SLOW_LINK -> NetworkFaults.slowLink(strike);
+      case FLIP_MESSAGE -> NetworkFaults.flipMessages(strike);
+      case LARGE_PACKETS -> NetworkFaults.dropLargePackets(strike);
       default -> throw new IllegalArgumentException(kind + " is no fault of the network");
     };
   }
@@ -88,9 +99,20 @@ final class FaultActions {
       case POWER_CUT -> DiskFaults.cutPower(strike, strike.allShuffled());
       case DISK_FAILS -> DiskFaults.failDisk(strike, strike.oftenLeader());
       case DISK_FULL -> DiskFaults.fillDisk(strike, strike.oftenLeader());
+      default -> throw new IllegalArgumentException(kind + " is no fault of disks");
+    };
+  }
+
+  private static String calls(FaultKind kind, FaultContext strike) throws IOException {
+    return switch (kind) {
       case SYNC_FAILS -> DiskFaults.failSyncs(strike, strike.oftenLeader());
       case SLOW_SYNC -> DiskFaults.slowSyncs(strike, strike.oftenLeader());
-      default -> throw new IllegalArgumentException(kind + " is no fault of disks");
+      case HUNG_SYNC -> CallHindrances.hang(strike, strike.oftenLeader(), Call.SYNC);
+      case HUNG_DISK -> CallHindrances.hang(strike, strike.oftenLeader(), Call.DISK);
+      case DNS_FAILS -> CallHindrances.everywhere(strike, Call.LOOKUP, Effect.FAIL);
+      case DNS_HANGS -> CallHindrances.everywhere(strike, Call.LOOKUP, Effect.HANG);
+      case LOG_UNREAD -> CallHindrances.everywhere(strike, Call.LOG, Effect.HANG);
+      default -> throw new IllegalArgumentException(kind + " is no fault of calls");
     };
   }
 
@@ -109,7 +131,7 @@ final class FaultActions {
 
   private static String clocks(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
-      case CLOCK_JUMP -> ClockFaults.jump(strike);
+      case CLOCK_JUMP -> ClockFaults.jump(strike, strike.oftenLeader());
       case CLOCK_DRIFT -> ClockFaults.drift(strike);
       default -> throw new IllegalArgumentException(kind + " is no fault of clocks");
     };

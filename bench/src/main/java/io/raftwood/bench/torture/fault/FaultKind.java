@@ -53,9 +53,9 @@ public enum FaultKind {
   /** One node's disk has no free block for a while. */
   DISK_FULL(Means.DISKS),
   /** Every sync of one node fails while its writes succeed, until the node exits. */
-  SYNC_FAILS(Means.SYNCS),
+  SYNC_FAILS(Means.CALLS),
   /** Every sync of one node takes up to a second longer. */
-  SLOW_SYNC(Means.SYNCS),
+  SLOW_SYNC(Means.CALLS),
   /** One bit flips in a Raft log of a node that does not run. */
   FLIP_LOG(Means.FILES),
   /** One bit flips in a replica's term and vote. */
@@ -93,7 +93,21 @@ public enum FaultKind {
   /** A pin changes, and between two steps nodes are killed, paused, cut off or wiped. */
   PIN(Means.SEQUENCE),
   /** A pin changes again and again, whatever else happens meanwhile. */
-  PLAIN_PIN(Means.REQUESTS);
+  PLAIN_PIN(Means.REQUESTS),
+  /** Every sync of one node blocks. */
+  HUNG_SYNC(Means.CALLS),
+  /** All I/O of one node below its data directory blocks. */
+  HUNG_DISK(Means.CALLS),
+  /** The links of one node drop large packets: heartbeats pass, and entries do not. */
+  LARGE_PACKETS(Means.NETWORK),
+  /** No node can resolve the name of another. */
+  DNS_FAILS(Means.CALLS),
+  /** Every lookup of a node's name blocks. */
+  DNS_HANGS(Means.CALLS),
+  /** SIGSTOP and SIGCONT for one node, again and again. */
+  FREEZE_LOOP(Means.PROCESSES),
+  /** All nodes block when they write to their log output, as at a full pipe that nobody reads. */
+  LOG_UNREAD(Means.CALLS);
 
   private static final int VOTERS = 3;
 
@@ -109,8 +123,8 @@ public enum FaultKind {
     NETWORK,
     /** Disks that can fail. */
     DISKS,
-    /** Processes whose syncs can be intercepted. */
-    SYNCS,
+    /** Processes whose calls of the C library can be intercepted. */
+    CALLS,
     /** Files of a node that does not run, which others can replace. */
     FILES,
     /** Processes whose clocks can be faked. */
@@ -129,10 +143,19 @@ public enum FaultKind {
 
   /**
    * Whether no other fault may overlap: the other nodes must restore what this one destroys, or
-   * meet a deadline.
+   * meet a deadline, or a node could not start, or not say why it exits.
    */
   boolean alone() {
-    return means == Means.FILES || means == Means.SEQUENCE || this == SPLIT_CHANGE;
+    return means == Means.FILES
+        || means == Means.SEQUENCE
+        || this == SPLIT_CHANGE
+        || this == LOG_UNREAD
+        || needsHostNames();
+  }
+
+  /** Whether the nodes must have names as their Raft addresses. */
+  public boolean needsHostNames() {
+    return this == DNS_FAILS || this == DNS_HANGS;
   }
 
   /** How many nodes there must be: groups have three voters, and some faults need a spare node. */

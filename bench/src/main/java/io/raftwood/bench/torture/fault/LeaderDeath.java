@@ -80,7 +80,7 @@ final class LeaderDeath {
     return false;
   }
 
-  private static boolean leads(TortureCluster cluster, String group, int node) {
+  static boolean leads(TortureCluster cluster, String group, int node) {
     try {
       return own(cluster, group, node).filter(ObservedReplica::leads).isPresent();
     } catch (IOException e) {

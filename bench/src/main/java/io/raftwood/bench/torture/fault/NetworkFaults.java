@@ -22,14 +22,12 @@ final class NetworkFaults {
   }
 
   /** Drops all packets from other nodes to one node. */
-  static String deafen(FaultContext strike) throws IOException {
-    int node = strike.oftenLeader();
+  static String deafen(FaultContext strike, int node) throws IOException {
     return cut(strike, hearing(strike, node), strike.cluster().name(node));
   }
 
   /** Drops all packets from one node to the others. */
-  static String mute(FaultContext strike) throws IOException {
-    int node = strike.oftenLeader();
+  static String mute(FaultContext strike, int node) throws IOException {
     return cut(strike, heard(strike, node), strike.cluster().name(node));
   }
 
@@ -60,8 +58,7 @@ final class NetworkFaults {
   }
 
   /** Loses packets everywhere. */
-  static String losePackets(FaultContext strike) throws IOException {
-    int percent = 5 + strike.random().nextInt(30);
+  static String losePackets(FaultContext strike, int percent) throws IOException {
     for (int node = 0; node < strike.cluster().size(); node++) {
       strike.links().lose(node, percent);
     }
@@ -83,6 +80,14 @@ final class NetworkFaults {
   static String slowLink(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     strike.links().slow(node);
+    strike.last();
+    return strike.cluster().name(node);
+  }
+
+  /** Drops the large packets of one node. */
+  static String dropLargePackets(FaultContext strike) throws IOException {
+    int node = strike.oftenLeader();
+    strike.links().narrow(node);
     strike.last();
     return strike.cluster().name(node);
   }

@@ -9,6 +9,7 @@ import java.util.List;
 final class ProcessFaults {
   private static final Duration PAUSE_MAX = Duration.ofSeconds(20);
   private static final Duration BETWEEN_STARTS = Duration.ofSeconds(4);
+  private static final Duration BETWEEN_FREEZES = Duration.ofSeconds(1);
   private static final Duration BETWEEN_TRANSFERS = Duration.ofMillis(700);
   private static final Duration BETWEEN_SNAPSHOTS = Duration.ofMillis(300);
 
@@ -50,6 +51,23 @@ final class ProcessFaults {
       strike.moment(BETWEEN_STARTS);
     }
     return strike.cluster().name(node) + " " + rounds + " times";
+  }
+
+  /** Freezes one node again and again. */
+  static String freezeLoop(FaultContext strike) throws IOException {
+    int node = strike.oftenLeader();
+    int rounds = 2 + strike.random().nextInt(2);
+    for (int i = 0; i < rounds; i++) {
+      freeze(strike, node, strike.length());
+      strike.moment(BETWEEN_FREEZES);
+    }
+    return strike.cluster().name(node) + " " + rounds + " times";
+  }
+
+  static void freeze(FaultContext strike, int node, Duration time) throws IOException {
+    strike.cluster().processes().pause(node);
+    Waits.pause(time);
+    strike.cluster().processes().resume(node);
   }
 
   /** Asks for one leader after another. */

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The libraries that are preloaded into servers to inject faults of clocks and disks. Immutable.
+ * The libraries that are preloaded into servers to inject faults of clocks and calls. Immutable.
  */
 public final class Preloads {
   private static final String VARIABLE = "LD_PRELOAD";
 
   private final Optional<FakeClocks> clocks;
-  private final Optional<SyncFaults> syncs;
-  private final Optional<String> noSyncs;
+  private final Optional<CallFaults> calls;
+  private final Optional<String> noCalls;
   private final Map<String, String> ofReads;
 
   private Preloads(
       Optional<FakeClocks> clocks,
-      Optional<SyncFaults> syncs,
-      Optional<String> noSyncs,
+      Optional<CallFaults> calls,
+      Optional<String> noCalls,
       Map<String, String> ofReads) {
     this.clocks = clocks;
-    this.syncs = syncs;
-    this.noSyncs = noSyncs;
+    this.calls = calls;
+    this.noCalls = noCalls;
     this.ofReads = ofReads;
   }
 
@@ -33,14 +33,14 @@ public final class Preloads {
    *
    * @param directory for what has to be compiled
    */
-  public static Preloads open(boolean wantClocks, boolean wantSyncs, Path directory) {
+  public static Preloads open(boolean wantClocks, boolean wantCalls, Path directory) {
     Optional<FakeClocks> clocks = wantClocks ? FakeClocks.find() : Optional.empty();
-    if (!wantSyncs) {
+    if (!wantCalls) {
       return new Preloads(clocks, Optional.empty(), Optional.of("no fault needs them"), Map.of());
     }
     try {
       return new Preloads(
-          clocks, Optional.of(SyncFaults.compile(directory)), Optional.empty(), Map.of());
+          clocks, Optional.of(CallFaults.compile(directory)), Optional.empty(), Map.of());
     } catch (IOException e) {
       return new Preloads(clocks, Optional.empty(), Optional.of(e.getMessage()), Map.of());
     }
@@ -48,7 +48,7 @@ public final class Preloads {
 
   /** These libraries, and that of {@code disk}. */
   public Preloads with(SlowReads disk) {
-    return new Preloads(clocks, syncs, noSyncs, disk.environment());
+    return new Preloads(clocks, calls, noCalls, disk.environment());
   }
 
   /** Why clocks cannot be faked; empty if they can. */
@@ -58,20 +58,20 @@ public final class Preloads {
         : Optional.of("there is no libfaketime; install faketime");
   }
 
-  /** Why syncs cannot be intercepted; empty if they can. */
-  public Optional<String> noSyncs() {
-    return noSyncs;
+  /** Why calls cannot be intercepted; empty if they can. */
+  public Optional<String> noCalls() {
+    return noCalls;
   }
 
   /**
    * The environment of a server.
    *
    * @param clock the file that sets its wall clock
-   * @param data the directory whose syncs are intercepted
-   * @param order the file that sets the sync fault
+   * @param data the directory whose I/O is intercepted
+   * @param control the file that sets the faults of its calls
    */
-  public Map<String, String> environment(Path clock, Path data, Path order) {
-    return together(clocks.map(fake -> fake.ofWall(clock)).orElse(Map.of()), data, order);
+  public Map<String, String> environment(Path clock, Path data, Path control) {
+    return together(clocks.map(fake -> fake.ofWall(clock)).orElse(Map.of()), data, control);
   }
 
   /**
@@ -79,14 +79,14 @@ public final class Preloads {
    *
    * @throws IOException if this machine cannot fake clocks
    */
-  public Map<String, String> drifting(double rate, Path data, Path order) throws IOException {
+  public Map<String, String> drifting(double rate, Path data, Path control) throws IOException {
     FakeClocks fake = clocks.orElseThrow(() -> new IOException("no faults of clocks"));
-    return together(fake.atRate(rate), data, order);
+    return together(fake.atRate(rate), data, control);
   }
 
-  private Map<String, String> together(Map<String, String> ofClocks, Path data, Path order) {
+  private Map<String, String> together(Map<String, String> ofClocks, Path data, Path control) {
     Map<String, String> all = new TreeMap<>(ofClocks);
-    syncs.ifPresent(faults -> add(faults.environment(data, order), all));
+    calls.ifPresent(faults -> add(faults.environment(data, control), all));
     add(ofReads, all);
     return all;
   }

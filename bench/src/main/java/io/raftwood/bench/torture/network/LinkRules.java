@@ -13,11 +13,17 @@ import java.util.function.IntFunction;
  * @param lossPercent share of the packets between nodes that is dropped, by the receiving node
  * @param slow nodes whose interface is slow
  * @param altered nodes that receive some packets with one byte changed
+ * @param narrow nodes whose links to the others drop large packets
  */
 public record LinkRules(
-    Set<Link> cut, Map<Integer, Integer> lossPercent, Set<Integer> slow, Set<Integer> altered) {
+    Set<Link> cut,
+    Map<Integer, Integer> lossPercent,
+    Set<Integer> slow,
+    Set<Integer> altered,
+    Set<Integer> narrow) {
   /** No faults. */
-  public static final LinkRules NONE = new LinkRules(Set.of(), Map.of(), Set.of(), Set.of());
+  public static final LinkRules NONE =
+      new LinkRules(Set.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
   /**
    * Where a byte is altered, counted from the TCP header. Most messages between nodes have 200 to
@@ -27,12 +33,14 @@ public record LinkRules(
       List.of(60, 150, 200, 230, 260, 290, 320, 350, 400, 450, 600, 900, 1300);
 
   private static final int IP_HEADER = 20;
+  private static final int NARROW_BYTES = 1000;
 
   public LinkRules {
     cut = Set.copyOf(cut);
     lossPercent = Map.copyOf(lossPercent);
     slow = Set.copyOf(slow);
     altered = Set.copyOf(altered);
+    narrow = Set.copyOf(narrow);
   }
 
   /**
@@ -50,17 +58,20 @@ public record LinkRules(
       text.append(rule(address.apply(sender))).append("drop\n");
     }
     int loss = lossPercent.getOrDefault(node, 0);
-    for (int peer = 0; loss > 0 && peer < nodes; peer++) {
-      if (peer != node) {
-        text.append(rule(address.apply(peer)))
-            .append("numgen random mod 100 < ")
-            .append(loss)
-            .append(" drop\n");
+    for (int peer = 0; peer < nodes; peer++) {
+      if (peer == node) {
+        continue;
       }
-    }
-    for (int peer = 0; altered.contains(node) && peer < nodes; peer++) {
-      if (peer != node) {
+      String rule = rule(address.apply(peer));
+      if (loss > 0) {
+        text.append(rule).append("numgen random mod 100 < ").append(loss).append(" drop\n");
+      }
+      if (altered.contains(node)) {
         text.append(alterations(address.apply(peer)));
+      }
+      if (narrow.contains(node) || narrow.contains(peer)) {
+        // With segmentation offload, many segments arrive as one packet. Each would be too large.
+        text.append(rule).append("meta length > ").append(NARROW_BYTES).append(" drop\n");
       }
     }
     return text.toString();

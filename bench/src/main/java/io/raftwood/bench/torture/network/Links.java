@@ -14,6 +14,7 @@ public final class Links {
   private final Map<Integer, Integer> loss = new HashMap<>();
   private final Set<Integer> slow = new HashSet<>();
   private final Set<Integer> altered = new HashSet<>();
+  private final Set<Integer> narrow = new HashSet<>();
 
   /** Starts without faults. */
   public Links(Network network) {
@@ -55,19 +56,30 @@ public final class Links {
     apply();
   }
 
+  /** Drops large packets between {@code node} and the others, as a wrong MTU does. */
+  public synchronized void narrow(int node) throws IOException {
+    narrow.add(node);
+    apply();
+  }
+
   /** Removes all faults. */
   public synchronized void heal() throws IOException {
-    boolean hindered = !cut.isEmpty() || !loss.isEmpty() || !slow.isEmpty() || !altered.isEmpty();
+    boolean hindered = !rules().equals(LinkRules.NONE);
     cut.clear();
     loss.clear();
     slow.clear();
     altered.clear();
+    narrow.clear();
     if (hindered) {
       apply();
     }
   }
 
   private void apply() throws IOException {
-    network.apply(new LinkRules(cut, loss, slow, altered));
+    network.apply(rules());
+  }
+
+  private LinkRules rules() {
+    return new LinkRules(cut, loss, slow, altered, narrow);
   }
 }

@@ -23,9 +23,4 @@ public record NodePorts(String host, int httpPort, int raftPort, int redisPort) 
   public String httpText() {
     return host + ":" + httpPort;
   }
-
-  /** {@code host:port} of Raft. */
-  public String raftText() {
-    return host + ":" + raftPort;
-  }
 }

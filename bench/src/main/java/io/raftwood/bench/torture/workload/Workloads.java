@@ -71,6 +71,9 @@ public final class Workloads {
   /** Point-in-time backups; needs feature level 6. */
   public static final String BACKUP = "backup";
 
+  /** The load under lasting faults, which no other run can have. */
+  public static final String STEADY = "steady";
+
   /** The default workloads of a run in which groups split. */
   public static final List<String> USUAL_WITH_SPLITS =
       Stream.concat(USUAL.stream(), Stream.of(CENSUS, BACKUP)).toList();

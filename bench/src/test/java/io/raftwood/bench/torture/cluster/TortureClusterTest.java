@@ -21,7 +21,7 @@ class TortureClusterTest {
   @Test
   @Timeout(value = 1, unit = TimeUnit.MINUTES)
   void nobodyWaitsForANodeThatHasEnded(@TempDir Path directory) throws Exception {
-    ClusterShape shape = new ClusterShape(1, 1, Map.of(), List.of(), false);
+    ClusterShape shape = new ClusterShape(1, 1, Map.of(), List.of(), false, false);
     ProgramCommand endsAtOnce = (flags, arguments) -> List.of("false");
     try (Network network = Networks.open(Networks.Choice.LOOPBACK, 1, 21_700);
         Disks disks = DiskLayer.open(DiskLayer.Choice.DIRECTORIES, false, 1, directory);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LinkRulesTest {
   @Test
   void theReceiverDropsWhatACutLinkWouldCarry() {
-    LinkRules rules = new LinkRules(Set.of(new Link(0, 2)), Map.of(), Set.of(), Set.of());
+    LinkRules rules = new LinkRules(Set.of(new Link(0, 2)), Map.of(), Set.of(), Set.of(), Set.of());
     assertThat(filter(rules, 2)).contains("ip saddr 10.0.0.0 drop").doesNotContain("10.0.0.1");
     assertThat(filter(rules, 0)).doesNotContain("drop");
     assertThat(filter(rules, 1)).doesNotContain("drop");
@@ -21,7 +21,7 @@ class LinkRulesTest {
 
   @Test
   void lossConcernsOtherNodesOnly() {
-    LinkRules rules = new LinkRules(Set.of(), Map.of(1, 30), Set.of(), Set.of());
+    LinkRules rules = new LinkRules(Set.of(), Map.of(1, 30), Set.of(), Set.of(), Set.of());
     assertThat(filter(rules, 1))
         .contains("ip saddr 10.0.0.0 numgen random mod 100 < 30 drop")
         .contains("ip saddr 10.0.0.2 numgen random mod 100 < 30 drop")
@@ -31,7 +31,7 @@ class LinkRulesTest {
 
   @Test
   void oneNodeReceivesOtherBytesThanTheOthersSent() {
-    LinkRules rules = new LinkRules(Set.of(), Map.of(), Set.of(), Set.of(2));
+    LinkRules rules = new LinkRules(Set.of(), Map.of(), Set.of(), Set.of(2), Set.of());
     assertThat(filter(rules, 2))
         .contains("ip saddr 10.0.0.0 ip length > 80 ")
         .contains("ip saddr 10.0.0.1 ip length > 80 ")
@@ -54,7 +54,8 @@ class LinkRulesTest {
     links.lose(0, 10);
     links.restore(Set.of(new Link(0, 1)));
     assertThat(last(applied))
-        .isEqualTo(new LinkRules(Set.of(new Link(1, 0)), Map.of(0, 10), Set.of(2), Set.of()));
+        .isEqualTo(
+            new LinkRules(Set.of(new Link(1, 0)), Map.of(0, 10), Set.of(2), Set.of(), Set.of()));
     links.heal();
     assertThat(last(applied)).isEqualTo(LinkRules.NONE);
     int count = applied.size();

@@ -26,7 +26,7 @@ class NetworksIT {
     try {
       Assumptions.assumeTrue(network.limitation().isEmpty(), network.description());
       assertThat(pings(network, 0, 1)).as("whole").isTrue();
-      network.apply(new LinkRules(Set.of(new Link(0, 1)), Map.of(), Set.of(), Set.of()));
+      network.apply(new LinkRules(Set.of(new Link(0, 1)), Map.of(), Set.of(), Set.of(), Set.of()));
       assertThat(pings(network, 0, 1)).as("node 1 does not hear node 0").isFalse();
       network.apply(LinkRules.NONE);
       assertThat(pings(network, 1, 0)).as("healed").isTrue();

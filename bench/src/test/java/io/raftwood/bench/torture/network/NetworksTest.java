@@ -28,7 +28,7 @@ class NetworksTest {
       assertThat(ports).hasSize(10).allMatch(port -> port >= FIRST_PORT);
       assertThat(network.limitation()).contains("loopback was asked for");
       network.apply(LinkRules.NONE);
-      LinkRules cut = new LinkRules(Link.both(0, 1), Map.of(), Set.of(), Set.of());
+      LinkRules cut = new LinkRules(Link.both(0, 1), Map.of(), Set.of(), Set.of(), Set.of());
       assertThatThrownBy(() -> network.apply(cut)).isInstanceOf(IOException.class);
     }
   }

@@ -2,6 +2,8 @@ package io.raftwood.bench.torture.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.torture.machine.CallFaults.Call;
+import io.raftwood.bench.torture.machine.CallFaults.Effect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,36 +14,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where there is a C compiler the syncs of a process are hindered, but not its writes. */
-class SyncFaultsIT {
+class CallFaultsIT {
   private static final Duration DELAY = Duration.ofMillis(300);
 
   @TempDir Path directory;
   private Path data;
-  private Path order;
+  private Path control;
   private Preloads preloads;
 
   @BeforeEach
   void compile() throws IOException {
     preloads = Preloads.open(false, true, directory);
-    Assumptions.assumeTrue(preloads.noSyncs().isEmpty(), () -> preloads.noSyncs().orElseThrow());
+    Assumptions.assumeTrue(preloads.noCalls().isEmpty(), () -> preloads.noCalls().orElseThrow());
     data = Files.createDirectory(directory.resolve("data"));
-    order = directory.resolve("order");
+    control = directory.resolve("control");
   }
 
   @Test
   void syncsBelowTheDirectoryFailAndWritesDoNot() throws Exception {
     Path file = data.resolve("file");
-    SyncFaults.fail(order);
+    CallFaults.set(control, Call.SYNC, Effect.FAIL);
     assertThat(writeAndSync(file)).isNotZero();
     assertThat(file).hasSize(1);
     assertThat(writeAndSync(directory.resolve("data-of-another"))).isZero();
-    SyncFaults.heal(order);
+    CallFaults.set(control, Call.SYNC, Effect.NONE);
     assertThat(writeAndSync(file)).isZero();
   }
 
   @Test
   void syncsBelowTheDirectoryTakeLonger() throws Exception {
-    SyncFaults.slow(order, DELAY);
+    CallFaults.set(control, Call.SYNC, Effect.delay(DELAY));
     long start = System.nanoTime();
     assertThat(writeAndSync(data.resolve("file"))).isZero();
     assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(DELAY.toNanos());
@@ -51,7 +53,7 @@ class SyncFaultsIT {
   private int writeAndSync(Path file) throws IOException, InterruptedException {
     ProcessBuilder dd =
         new ProcessBuilder("dd", "if=/dev/zero", "of=" + file, "bs=1", "count=1", "conv=fsync");
-    dd.environment().putAll(preloads.environment(directory.resolve("clock"), data, order));
+    dd.environment().putAll(preloads.environment(directory.resolve("clock"), data, control));
     dd.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
     return dd.start().waitFor();
   }
