@@ -187,6 +187,25 @@ tests:
               summary: "The disk of c is full: writes are rejected, or soon will be"
               runbook: docs/operations/runbook.md#raftwooddiskfull
 
+  - name: a disk stalls, and later its node cannot be scraped
+    interval: 15s
+    input_series:
+      - {series: 'raftwood_disk_stall_seconds{instance="a"}', values: "0 0 0 15 30 45 stale"}
+      - {series: 'raftwood_disk_stall_seconds{instance="b"}', values: "0.25x20"}
+      - {series: 'raftwood_alarms{instance="b", kind="stall"}', values: "0 0 0 1x17"}
+    alert_rule_test:
+      - {alertname: RaftwoodDiskStalled, eval_time: 30s, exp_alerts: []}
+      - alertname: RaftwoodDiskStalled
+        eval_time: 75s
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: The disk of a completes no write, runbook: docs/operations/runbook.md#raftwooddiskstalled}
+      - alertname: RaftwoodDiskStalled
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: The disk of a node completes no write, runbook: docs/operations/runbook.md#raftwooddiskstalled}
+
   - name: one replica is cut off, another applies nothing
     interval: 15s
     input_series:

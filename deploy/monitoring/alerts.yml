@@ -206,6 +206,17 @@ groups:
           summary: "The p99 latency of log writes on {{ $labels.instance }} is above 0.25 s"
           runbook: docs/operations/runbook.md#raftwoodlogsyncslow
 
+      # The other nodes know of it too, in case that the stalled one cannot be scraped.
+      - alert: RaftwoodDiskStalled
+        expr: >-
+          raftwood_disk_stall_seconds > 10
+          or (max(raftwood_alarms{kind="stall"}) > 0 unless on () raftwood_disk_stall_seconds > 10)
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: 'The disk of {{ or $labels.instance "a node" }} completes no write'
+          runbook: docs/operations/runbook.md#raftwooddiskstalled
+
       - alert: RaftwoodCacheLost
         expr: max by (group) (increase(raftwood_cache_epoch[10m])) > 0
         labels: {severity: warning}

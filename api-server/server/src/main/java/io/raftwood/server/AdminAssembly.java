@@ -163,7 +163,7 @@ record AdminAssembly(
             new Readiness.Replicas(
                 group -> node.replicas.replica(group).map(JRaftGroup::status),
                 node.runtime.disk(),
-                new LeaderlessGroups(config.raft().electionTimeout(), System::nanoTime)),
+                new LeaderlessGroups(System::nanoTime)),
             new Readiness.Meta(node.membership::startRecorded, firstUser::ready),
             new Readiness.Cache(node.cache.takesPart(), node.cache::awaited),
             NodeTls.checks(config));

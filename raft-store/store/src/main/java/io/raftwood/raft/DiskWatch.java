@@ -15,9 +15,6 @@ public final class DiskWatch {
   /** A longer gap between two ticks is a pause of the process, for which the disk is not blamed. */
   private static final Duration STEP_MAX = Duration.ofSeconds(1);
 
-  /** How long {@link #latency} remembers a slow write. */
-  private static final Duration MEMORY = Duration.ofSeconds(10);
-
   /** A write gets a second more for each megabyte. */
   private static final long NANOS_PER_BYTE = 1000;
 
@@ -64,13 +61,17 @@ public final class DiskWatch {
     }
   }
 
-  /** Lets the writes age by the time that has {@code elapsed}. For one thread. */
-  public void tick(Duration elapsed) {
+  /**
+   * Lets the writes age by the time that has {@code elapsed}. For one thread.
+   *
+   * @param memory for how long {@link #latency} remembers a slow write
+   */
+  public void tick(Duration elapsed, Duration memory) {
     long now = nanos + Math.min(elapsed.toNanos(), STEP_MAX.toNanos());
     nanos = now;
     long due = writes.stream().mapToLong(write -> write.dueNanos).min().orElse(now);
     waiting = Duration.ofNanos(Math.max(0, now - due));
-    if (waiting.compareTo(latency) >= 0 || now - latencyNanos > MEMORY.toNanos()) {
+    if (waiting.compareTo(latency) >= 0 || now - latencyNanos > memory.toNanos()) {
       latency = waiting;
       latencyNanos = now;
     }

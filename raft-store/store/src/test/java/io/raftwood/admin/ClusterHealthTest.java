@@ -20,6 +20,7 @@ class ClusterHealthTest {
   private static final long COMMIT = 5_000;
 
   private final List<ReplicaReport> reports = new ArrayList<>();
+  private Optional<String> heardLeader = Optional.of("n1");
 
   private static ClusterMap nodes(int count) {
     return InitialPlacement.of(Formations.of(count, 1));
@@ -36,7 +37,7 @@ class ClusterHealthTest {
               new ReplicaStatus(
                   group,
                   node.equals("n1") ? Role.LEADER : Role.FOLLOWER,
-                  Optional.of("n1"),
+                  heardLeader,
                   2,
                   COMMIT,
                   COMMIT,
@@ -88,6 +89,16 @@ class ClusterHealthTest {
     report(map, "n2", NOW, COMMIT);
     report(map, "n3", NOW, COMMIT - 1_001);
     assertThat(summary(map)).isEqualTo("No node may fail: n3 is behind.");
+  }
+
+  @Test
+  void whoDoesNotHearTheLeaderMakesNoMajorityWithIt() {
+    ClusterMap map = nodes(3);
+    report(map, "n1", NOW, COMMIT);
+    report(map, "n2", NOW, COMMIT);
+    heardLeader = Optional.empty();
+    report(map, "n3", NOW, COMMIT);
+    assertThat(summary(map)).isEqualTo("No node may fail: n3 does not hear the leader.");
   }
 
   @Test

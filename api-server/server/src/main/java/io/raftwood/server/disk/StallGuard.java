@@ -48,6 +48,7 @@ public final class StallGuard implements AutoCloseable {
   private final Duration limit;
   private final Peers peers;
   private Duration probation = Duration.ZERO;
+  private boolean slow;
   private long tickNanos;
 
   /** The cluster, of which {@code nodes} includes this node. Nothing of it may block. */
@@ -78,7 +79,7 @@ public final class StallGuard implements AutoCloseable {
   }
 
   void tick(Duration elapsed) {
-    watch.tick(elapsed);
+    watch.tick(elapsed, limit);
     Duration waited = watch.waiting();
     boolean before = watch.verdict().stalled();
     boolean stalled = waited.compareTo(limit) >= 0;
@@ -110,7 +111,9 @@ public final class StallGuard implements AutoCloseable {
   }
 
   private void tell(Duration stall) {
-    if (watch.latency().compareTo(SLOW) >= 0) {
+    boolean wasSlow = slow;
+    slow = watch.latency().compareTo(SLOW) >= 0;
+    if (slow || wasSlow) {
       Bytes report =
           new SlowDisks.Report(peers.self(), watch.latency().toMillis(), stall.toMillis()).encode();
       for (NodeRecord node : peers.nodes().get()) {

@@ -1,7 +1,6 @@
 package io.raftwood.server.member;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +27,9 @@ public final class LeaderContact {
   private volatile boolean cutOff;
 
   public LeaderContact(Duration electionTimeout, LongSupplier nanoClock) {
-    this.patienceNanos = patience(electionTimeout).toNanos();
+    this.patienceNanos =
+        Math.max(PATIENCE_MIN.toNanos(), ELECTION_TIMEOUTS * electionTimeout.toNanos());
     this.nanoClock = nanoClock;
-  }
-
-  /** How long an election may take. */
-  public static Duration patience(Duration electionTimeout) {
-    return Collections.max(List.of(PATIENCE_MIN, electionTimeout.multipliedBy(ELECTION_TIMEOUTS)));
   }
 
   /** Notes which of the data {@code groups} have a leader now. */

@@ -3,24 +3,35 @@ package io.raftwood.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.DiskWatch;
+import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.ReplicaStatus.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReadinessTest {
   private static final ClusterMap FORMED = InitialPlacement.of(Formations.of(3, 1));
+  private static final ClusterMap TWO_GROUPS = InitialPlacement.of(Formations.of(3, 2));
 
   private final ClusterDirectory cluster = new ClusterDirectory();
   private boolean usersRead = true;
+  private long nanos;
+  private final StatusBoard board = new StatusBoard(() -> nanos);
+  private final DiskWatch disk = new DiskWatch();
+  private final LeaderlessGroups leaderless = new LeaderlessGroups(() -> nanos);
 
   /** Else an operator who gives it replicas at once is told that it has no memory for the cache. */
   @Test
@@ -44,22 +55,87 @@ class ReadinessTest {
     assertThat(failing(false)).doesNotContain("users");
   }
 
+  @Test
+  void aGroupThatLosesItsLeaderTakesNoNodeOutOfServiceWhileOtherDataIsServed() {
+    leaders("meta", "data-0", "data-1");
+    leaders("data-1");
+    assertThat(failingLeaders(Probe.CLIENTS)).isEmpty();
+    assertThat(failingLeaders(Probe.OWN_REPLICAS)).isEmpty();
+    assertThat(failingLeaders(Probe.ALL_GROUPS))
+        .containsExactly("raft-leader:meta", "raft-leader:data-0");
+    leaders("meta");
+    assertThat(failingLeaders(Probe.CLIENTS))
+        .containsExactly("raft-leader:data-0", "raft-leader:data-1");
+  }
+
+  @Test
+  void aRestartedVoterHoldsUpARollingRestartUntilItHasSeenALeader() {
+    leaders("meta", "data-1");
+    assertThat(failingLeaders(Probe.CLIENTS)).containsExactly("raft-leader:data-0");
+    nanos += Duration.ofSeconds(30).toNanos();
+    leaders("meta", "data-1");
+    assertThat(failingLeaders(Probe.CLIENTS)).isEmpty();
+    assertThat(failingLeaders(Probe.OWN_REPLICAS)).containsExactly("raft-leader:data-0");
+  }
+
+  @Test
+  void aLeaderThatOnlyOtherNodesHearFailsThisOne() {
+    leaders("meta", "data-0", "data-1");
+    report(Stream.of(status("data-0", Role.FOLLOWER, "n3"), status("data-1", Role.LEADER, "n2")));
+    assertThat(failingLeaders(Probe.CLIENTS)).containsExactly("raft-leader:data-0");
+  }
+
+  @Test
+  void aStalledDiskSendsClientsAwayUnlessAllDisksAreAsBad() {
+    leaders("meta", "data-0", "data-1");
+    disk.conclude(new DiskWatch.Verdict(true, Set.of(TWO_GROUPS.nodes().get(1).raft())));
+    assertThat(failing(false, Probe.CLIENTS)).containsExactly("disk");
+    disk.conclude(new DiskWatch.Verdict(true, Set.of()));
+    assertThat(failing(false, Probe.CLIENTS)).isEmpty();
+    assertThat(failing(false, Probe.ALL_GROUPS)).containsExactly("disk");
+  }
+
+  /** n2 leads these groups, and nobody the others. */
+  private void leaders(String... groups) {
+    report(Stream.of(groups).map(group -> status(group, Role.LEADER, "n2")));
+  }
+
+  private void report(Stream<ReplicaStatus> replicas) {
+    cluster.offer(TWO_GROUPS);
+    board.accept(
+        new NodeReport(
+            TWO_GROUPS.clusterId(), "n2", Formations.incarnation(2), 1, replicas.toList()));
+    readiness(false).tick();
+  }
+
+  private static ReplicaStatus status(String group, Role role, String leader) {
+    return new ReplicaStatus(
+        group, role, Optional.of(leader), 2, 0, 0, 0, 0, 0, List.of(), List.of());
+  }
+
+  private List<String> failingLeaders(Probe probe) {
+    return failing(false, probe).stream().filter(name -> name.startsWith("raft-leader")).toList();
+  }
+
   private List<String> failing(boolean takesPartInCache) {
-    Readiness readiness =
-        new Readiness(
-            "n1",
-            cluster,
-            new StatusBoard(() -> 0),
-            new Readiness.Replicas(
-                group -> Optional.empty(),
-                new DiskWatch(),
-                new LeaderlessGroups(Duration.ZERO, () -> 0)),
-            new Readiness.Meta(() -> true, () -> usersRead),
-            new Readiness.Cache(takesPartInCache, () -> false),
-            List.of());
-    return readiness.checks().stream()
-        .filter(check -> !check.passed())
+    return failing(takesPartInCache, Probe.CLIENTS);
+  }
+
+  private List<String> failing(boolean takesPartInCache, Probe probe) {
+    return readiness(takesPartInCache).checks().stream()
+        .filter(check -> !check.in(probe).passed())
         .map(HealthCheck::name)
         .toList();
+  }
+
+  private Readiness readiness(boolean takesPartInCache) {
+    return new Readiness(
+        "n1",
+        cluster,
+        board,
+        new Readiness.Replicas(group -> Optional.empty(), disk, leaderless),
+        new Readiness.Meta(() -> true, () -> usersRead),
+        new Readiness.Cache(takesPartInCache, () -> false),
+        List.of());
   }
 }

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
 import io.raftwood.kv.KvResult;
+import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -155,6 +158,40 @@ class JRaftGroupIT {
       assertThatThrownBy(() -> query(cluster, leader, "k", ReadConsistency.LEASE))
           .hasCauseInstanceOf(NotLeaderException.class);
       assertThat(get(cluster, leader, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("w");
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  @Test
+  void aStalledLeaderGivesWayAndServesNoReadUntilItHasRejoined() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+      int old = cluster.awaitLeader();
+      put(cluster, old, "k", "old");
+      get(cluster, old, "k", ReadConsistency.LINEARIZABLE);
+      List<Integer> others = List.of((old + 1) % 3, (old + 2) % 3);
+      DiskWatch disk = cluster.runtime(old).disk();
+      NodeAddress one = cluster.runtime(others.get(0)).address();
+      disk.conclude(new DiskWatch.Verdict(true, Set.of(one)));
+      assertThat(get(cluster, old, "k", ReadConsistency.LEASE)).isEqualTo("old");
+
+      NodeAddress other = cluster.runtime(others.get(1)).address();
+      disk.conclude(new DiskWatch.Verdict(true, Set.of(one, other)));
+      assertThat(cluster.replica(old).status().role()).isEqualTo(Role.STOPPED);
+      assertThat(cluster.replica(old).queryByLease(rows -> true)).isEmpty();
+      assertThatThrownBy(() -> query(cluster, old, "k", ReadConsistency.LEASE))
+          .hasCauseInstanceOf(NotLeaderException.class);
+      assertThatThrownBy(() -> put(cluster, old, "k", "refused"))
+          .hasCauseInstanceOf(NotLeaderException.class);
+      int successor =
+          Await.value(
+              InProcessCluster.PATIENCE,
+              cluster::describe,
+              () -> others.stream().filter(node -> cluster.replica(node).leads()).findFirst());
+      put(cluster, successor, "k", "new");
+
+      disk.conclude(new DiskWatch.Verdict(false, Set.of()));
+      cluster.awaitLeader();
+      assertThat(get(cluster, old, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("new");
       assertThat(cluster.faults).isEmpty();
     }
   }
