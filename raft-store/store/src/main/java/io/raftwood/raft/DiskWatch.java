@@ -15,8 +15,8 @@ public final class DiskWatch {
   /** A longer gap between two ticks is a pause of the process, for which the disk is not blamed. */
   private static final Duration STEP_MAX = Duration.ofSeconds(1);
 
-  /** A write gets a second more for each megabyte. */
-  private static final long NANOS_PER_BYTE = 1000;
+  /** The throughput of a slow disk: 5 MB/s. */
+  private static final long NANOS_PER_BYTE = 200;
 
   private final Set<Write> writes = ConcurrentHashMap.newKeySet();
   private volatile long nanos;
@@ -41,18 +41,20 @@ public final class DiskWatch {
     }
   }
 
-  /** Compared by identity: two writes may be due at the same time. */
+  /** Compared by identity: two writes may be alike. */
   private static final class Write {
-    final long dueNanos;
+    final long begunNanos;
+    final long bytes;
 
-    Write(long dueNanos) {
-      this.dueNanos = dueNanos;
+    Write(long begunNanos, long bytes) {
+      this.begunNanos = begunNanos;
+      this.bytes = bytes;
     }
   }
 
   /** Runs {@code write}, which writes and syncs so many {@code bytes}, and returns its result. */
   public boolean time(long bytes, BooleanSupplier write) {
-    Write begun = new Write(nanos + bytes * NANOS_PER_BYTE);
+    Write begun = new Write(nanos, bytes);
     writes.add(begun);
     try {
       return write.getAsBoolean();
@@ -69,8 +71,8 @@ public final class DiskWatch {
   public void tick(Duration elapsed, Duration memory) {
     long now = nanos + Math.min(elapsed.toNanos(), STEP_MAX.toNanos());
     nanos = now;
-    long due = writes.stream().mapToLong(write -> write.dueNanos).min().orElse(now);
-    waiting = Duration.ofNanos(Math.max(0, now - due));
+    long begun = writes.stream().mapToLong(write -> write.begunNanos).min().orElse(now);
+    waiting = Duration.ofNanos(now - begun);
     if (waiting.compareTo(latency) >= 0 || now - latencyNanos > memory.toNanos()) {
       latency = waiting;
       latencyNanos = now;
@@ -80,6 +82,11 @@ public final class DiskWatch {
   /** How long the oldest write in progress has waited. */
   public Duration waiting() {
     return waiting;
+  }
+
+  /** What a slow disk needs for all writes in progress: a small one may queue behind the others. */
+  public Duration allowance() {
+    return Duration.ofNanos(NANOS_PER_BYTE * writes.stream().mapToLong(write -> write.bytes).sum());
   }
 
   /** The longest recent {@link #waiting}. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The readiness checks of {@code /readyz}: whether this node can serve all client and operator
@@ -106,7 +107,7 @@ public final class Readiness {
     }
     for (GroupRecord group : map.map(ClusterMap::begunGroups).orElse(List.of())) {
       checks.add(leaderKnown(map.get(), group));
-      if (expectedHere(map.get(), group) && !disk.stalled()) {
+      if (expectedHere(map.get(), group)) {
         checks.add(replicaCurrent(group));
       }
     }
@@ -173,10 +174,14 @@ public final class Readiness {
 
   /** Whether another voter follows a leader that this node does not hear. */
   private boolean isLedElsewhere(GroupRecord group) {
+    return ofVoters(group)
+        .anyMatch(status -> status.role() == Role.FOLLOWER && status.leader().isPresent());
+  }
+
+  private Stream<ReplicaStatus> ofVoters(GroupRecord group) {
     return group.voters().stream()
         .flatMap(node -> board.report(node, StatusBoard.FRESH).stream())
-        .flatMap(report -> report.replica(group.name()).stream())
-        .anyMatch(status -> status.role() == Role.FOLLOWER && status.leader().isPresent());
+        .flatMap(report -> report.replica(group.name()).stream());
   }
 
   private Optional<String> leader(String group) {
@@ -209,15 +214,20 @@ public final class Readiness {
             .leader(group.name(), StatusBoard.FRESH)
             .flatMap(report -> report.replica(group.name()))
             .map(ReplicaStatus::commitIndex)
-            .orElse(status.commitIndex());
+            .orElseGet(
+                () ->
+                    ofVoters(group)
+                        .mapToLong(ReplicaStatus::commitIndex)
+                        .reduce(status.commitIndex(), Math::max));
     long lag = Math.max(0, commit - status.appliedIndex());
     boolean member =
         cluster.map().flatMap(map -> map.peerOf(group.name(), self)).stream()
-                .anyMatch(status.voters()::contains)
-            || status.role() == Role.LEARNER;
+            .anyMatch(peer -> status.voters().contains(peer) || status.learners().contains(peer));
+    // A stall has a check of its own.
+    boolean runs = status.role() != Role.STOPPED || replicas.disk().verdict().stalled();
     return new HealthCheck(
         name,
-        status.role() != Role.STOPPED && member && lag <= LAG_ENTRIES_MAX,
+        runs && member && lag <= LAG_ENTRIES_MAX,
         status.role() + ", applied " + status.appliedIndex() + ", lag " + lag);
   }
 }

@@ -82,7 +82,7 @@ public final class StallGuard implements AutoCloseable {
     watch.tick(elapsed, limit);
     Duration waited = watch.waiting();
     boolean before = watch.verdict().stalled();
-    boolean stalled = waited.compareTo(limit) >= 0;
+    boolean stalled = waited.compareTo(limit.plus(watch.allowance())) >= 0;
     watch.conclude(new DiskWatch.Verdict(stalled, stalled ? sounder(waited) : Set.of()));
     if (waited.compareTo(SLOW) >= 0) {
       // No more I/O threads may be lost to reads.
@@ -102,12 +102,18 @@ public final class StallGuard implements AutoCloseable {
 
   private Set<NodeAddress> sounder(Duration waited) {
     StatusBoard board = peers.board();
-    return peers.nodes().get().stream()
-        .filter(node -> !node.name().equals(peers.self()))
-        .filter(node -> board.report(node.name(), StatusBoard.FRESH).isPresent())
-        .filter(node -> board.disks().isSounder(node.name(), waited))
-        .map(NodeRecord::raft)
-        .collect(Collectors.toUnmodifiableSet());
+    List<NodeRecord> others =
+        peers.nodes().get().stream().filter(node -> !node.name().equals(peers.self())).toList();
+    List<NodeRecord> up =
+        others.stream()
+            .filter(node -> board.report(node.name(), StatusBoard.FRESH).isPresent())
+            .toList();
+    // If no report arrives, the threads that take them may be waiting for this disk.
+    return (up.isEmpty() ? others : up)
+        .stream()
+            .filter(node -> board.disks().isSounder(node.name(), waited))
+            .map(NodeRecord::raft)
+            .collect(Collectors.toUnmodifiableSet());
   }
 
   private void tell(Duration stall) {

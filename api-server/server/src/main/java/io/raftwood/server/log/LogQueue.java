@@ -10,9 +10,11 @@ import io.raftwood.concurrent.Daemons;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -71,12 +73,23 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
   }
 
-  /** An interrupt must not lose the line that explains it. */
+  /**
+   * Needs no timer, whose thread may be the one that logs. An interrupt must not lose the line that
+   * explains it.
+   */
   private static boolean await(CompletableFuture<Void> written, Duration limit) {
-    return written
-        .handle((done, failure) -> true)
-        .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
+    boolean interrupted = Thread.interrupted();
+    try {
+      written.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } catch (ExecutionException | TimeoutException e) {
+      // There is nowhere to report it.
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return written.isDone();
   }
 
   @Override

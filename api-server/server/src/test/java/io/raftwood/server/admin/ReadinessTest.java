@@ -7,12 +7,14 @@ import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.DiskWatch;
+import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import java.time.Duration;
@@ -29,6 +31,7 @@ class ReadinessTest {
   private final ClusterDirectory cluster = new ClusterDirectory();
   private boolean usersRead = true;
   private long nanos;
+  private Optional<ReplicaStatus> own = Optional.empty();
   private final StatusBoard board = new StatusBoard(() -> nanos);
   private final DiskWatch disk = new DiskWatch();
   private final LeaderlessGroups leaderless = new LeaderlessGroups(() -> nanos);
@@ -89,10 +92,25 @@ class ReadinessTest {
   void aStalledDiskSendsClientsAwayUnlessAllDisksAreAsBad() {
     leaders("meta", "data-0", "data-1");
     disk.conclude(new DiskWatch.Verdict(true, Set.of(TWO_GROUPS.nodes().get(1).raft())));
-    assertThat(failing(false, Probe.CLIENTS)).containsExactly("disk");
+    assertThat(failing(false, Probe.CLIENTS)).contains("disk");
     disk.conclude(new DiskWatch.Verdict(true, Set.of()));
-    assertThat(failing(false, Probe.CLIENTS)).isEmpty();
-    assertThat(failing(false, Probe.ALL_GROUPS)).containsExactly("disk");
+    assertThat(failing(false, Probe.CLIENTS)).doesNotContain("disk").contains("replica:data-0");
+    assertThat(failing(false, Probe.ALL_GROUPS)).contains("disk");
+  }
+
+  @Test
+  void aReplicaIsBehindAlsoWhileItsGroupHasNoLeader() {
+    own = Optional.of(followerAt(0));
+    report(Stream.of(followerAt(1000)));
+    assertThat(failing(false, Probe.OWN_REPLICAS)).doesNotContain("replica:data-0");
+    report(Stream.of(followerAt(1001)));
+    assertThat(failing(false, Probe.OWN_REPLICAS)).contains("replica:data-0");
+  }
+
+  private static ReplicaStatus followerAt(long index) {
+    List<PeerId> voters = TWO_GROUPS.nodes().stream().map(NodeRecord::peer).toList();
+    return new ReplicaStatus(
+        "data-0", Role.FOLLOWER, Optional.empty(), 2, index, index, index, 0, 0, voters, List.of());
   }
 
   /** n2 leads these groups, and nobody the others. */
@@ -133,7 +151,7 @@ class ReadinessTest {
         "n1",
         cluster,
         board,
-        new Readiness.Replicas(group -> Optional.empty(), disk, leaderless),
+        new Readiness.Replicas(group -> own, disk, leaderless),
         new Readiness.Meta(() -> true, () -> usersRead),
         new Readiness.Cache(takesPartInCache, () -> false),
         List.of());

@@ -99,13 +99,29 @@ class StallGuardTest {
   }
 
   @Test
+  void aLeaderThatReceivesNoReportAtAllGivesWay() {
+    up = List.of();
+    whileWriting(
+        0,
+        () -> {
+          pass(4);
+          assertThat(givesWay()).isTrue();
+        });
+  }
+
+  @Test
   void neitherALargeWriteNorAPauseOfTheProcessIsAStall() {
     whileWriting(
         32 << 20,
-        () -> {
-          pass(30);
-          assertThat(watch.verdict().stalled()).isFalse();
-        });
+        () ->
+            whileWriting(
+                0,
+                () -> {
+                  pass(10);
+                  assertThat(watch.verdict().stalled()).isFalse();
+                  pass(1);
+                  assertThat(watch.verdict().stalled()).isTrue();
+                }));
     whileWriting(
         0,
         () -> {

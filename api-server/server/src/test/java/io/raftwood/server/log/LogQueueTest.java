@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LogQueueTest {
@@ -22,7 +23,11 @@ class LogQueueTest {
   @Test
   void anOutputThatNobodyReadsHoldsUpNobodyAndItsLossIsCounted() {
     Logger log = logger();
-    log.info("first");
+    // On the thread of all timeouts, which a wait must not need.
+    new CompletableFuture<String>()
+        .completeOnTimeout("first", 50, TimeUnit.MILLISECONDS)
+        .thenAccept(log::info)
+        .join();
     blocked.join();
     for (int i = 0; i < LogQueue.LINES_MAX + 7; i++) {
       log.info("line {}", i);

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * A node's data directory: held by one process at a time, with the node's identity in it. Opening
- * counts a process start, durably, before anything else happens. Thread-safe.
+ * counts a process start, durably, before anything else happens. Thread-safe; getters do not wait
+ * for a write.
  */
 public final class DataDirectory implements IdentityStore, LevelFile, AutoCloseable {
   /** The file that is locked while a process uses the directory. */
@@ -37,8 +38,8 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
 
   private final Path directory;
   private final FileChannel lockChannel;
-  private NodeIdentity identity;
-  private int level;
+  private volatile NodeIdentity identity;
+  private volatile int level;
 
   private DataDirectory(Path directory, FileChannel lockChannel, IdentityFile.Content content) {
     this.directory = directory;
@@ -84,7 +85,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   }
 
   @Override
-  public synchronized NodeIdentity current() {
+  public NodeIdentity current() {
     return identity;
   }
 
@@ -100,7 +101,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   }
 
   @Override
-  public synchronized int level() {
+  public int level() {
     return level;
   }
 
