@@ -85,7 +85,7 @@ public final class ServiceCheck {
             + " (last failure: "
             + lastFailures.getOrDefault(worst.probe, "none")
             + "); late: "
-            + String.join(", ", late));
+            + (late.size() == successes.size() ? "all probes" : String.join(", ", late)));
   }
 
   private List<Gap> gaps(String probe, List<Long> times, List<Long> onsets, long end) {

@@ -18,9 +18,11 @@ import java.util.Random;
 
 /** One injection of a {@link LastingFault}. For one thread. */
 public final class HeldFault {
-  private static final Duration FROZEN = LastingFault.timeouts(3);
-  private static final Duration THAWED = LastingFault.timeouts(2);
-  private static final Duration BETWEEN_KILLS = LastingFault.timeouts(4);
+  private static final Duration FROZEN = LastingFault.timeouts(2);
+
+  /** Long enough for a preferred leader to get its groups back. */
+  private static final Duration BETWEEN_BLOWS = LastingFault.timeouts(4);
+
   private static final Effect SLOW = Effect.delay(Duration.ofSeconds(1));
   private static final int LOSS_PERCENT = 5;
   private static final double DRIFT = 1.05;
@@ -60,6 +62,12 @@ public final class HeldFault {
       strike.awaitWhole();
     }
     moveLeaders(leader, TortureCluster.READY_LIMIT);
+    if (fault.kind().needsHostNames()) {
+      // Connections from earlier elections would spare the followers every lookup.
+      restart(LastingFault.after(leader));
+      strike.awaitWhole();
+      moveLeaders(leader, TortureCluster.READY_LIMIT);
+    }
   }
 
   /**
@@ -103,21 +111,21 @@ public final class HeldFault {
     switch (fault.kind()) {
       case KILL_LEADER -> cluster.processes().kill(node);
       case PAUSE_LEADER, PAUSE_ONE -> cluster.processes().pause(node);
-      case RESTART_LOOP -> repeat(this::restart, BETWEEN_KILLS);
-      case FREEZE_LOOP -> repeat(() -> ProcessFaults.freeze(strike, node, FROZEN), THAWED);
+      case RESTART_LOOP -> repeat(() -> restart(node));
+      case FREEZE_LOOP -> repeat(() -> ProcessFaults.freeze(strike, node, FROZEN));
       default -> throw cannotLast();
     }
   }
 
-  private void restart() throws IOException {
-    cluster.processes().kill(node);
-    cluster.processes().launch(node);
+  private void restart(int victim) throws IOException {
+    cluster.processes().kill(victim);
+    cluster.processes().launch(victim);
   }
 
-  private void repeat(NodeCalls.Action blow, Duration rest) throws IOException {
+  private void repeat(NodeCalls.Action blow) throws IOException {
     while (!Thread.currentThread().isInterrupted()) {
       blow.run();
-      Waits.until(rest, () -> left().isZero());
+      Waits.until(BETWEEN_BLOWS, () -> left().isZero());
       if (left().isZero()) {
         return;
       }
@@ -191,17 +199,21 @@ public final class HeldFault {
       ClockFaults.jump(strike, node);
     } else {
       strike.last();
-      restart();
+      restart(node);
     }
   }
 
-  /** {@code first} gets all groups but the further data groups, which go round the nodes. */
+  /**
+   * {@code first} gets all groups but the further data groups, which go round the nodes, unless the
+   * followers must have no reason to dial each other.
+   */
   private void moveLeaders(int first, Duration limit) throws IOException {
     List<String> data =
         cluster.placements().dataGroups().stream().map(ObservedPlacement::group).toList();
     for (ObservedPlacement placement : cluster.placements().groups(first)) {
       String group = placement.group();
-      int heir = (first + Math.max(0, data.indexOf(group))) % LastingFault.NODES;
+      int step = fault.kind().needsHostNames() ? 0 : Math.max(0, data.indexOf(group));
+      int heir = (first + step) % LastingFault.NODES;
       // Also if it leads already: it becomes the preferred leader, and so stays.
       Waits.Condition moved =
           () -> {

@@ -45,8 +45,7 @@ public record LastingSchedule(
         return;
       }
       try {
-        hold(fault);
-        coverage.struck(fault.kind());
+        hold(fault, coverage);
       } catch (IOException e) {
         report(CheckResult.failed("fault " + fault, e.getMessage()));
       }
@@ -63,7 +62,7 @@ public record LastingSchedule(
     return cluster.whole();
   }
 
-  private void hold(LastingFault fault) throws IOException {
+  private void hold(LastingFault fault, FaultCoverage coverage) throws IOException {
     ObservedPlacement first = cluster.placements().dataGroups().get(0);
     // Mostly the successor of the last victim, so the faults go round the nodes.
     int leader = cluster.leader(first.group()).orElse(0);
@@ -82,6 +81,7 @@ public record LastingSchedule(
       held.hold();
     } finally {
       long onset = held.onsets().get(0);
+      coverage.struck(fault.kind());
       timeline.fault(fault.kind().token(), whom, onset);
       report(service.result("service: " + name, held.onsets(), held.end()));
       health

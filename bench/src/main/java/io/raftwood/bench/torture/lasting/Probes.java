@@ -88,13 +88,15 @@ final class Probes implements AutoCloseable {
     check.expect(probe);
     repeat(
         () -> {
+          Optional<String> failure;
           try {
-            request
-                .send()
-                .ifPresentOrElse(
-                    why -> check.failed(probe, why), () -> check.succeeded(probe, timeline.now()));
+            failure = request.send();
           } catch (IOException e) {
-            check.failed(probe, e.toString());
+            failure = Optional.of(e.toString());
+          }
+          if (!threads.isShutdown()) {
+            failure.ifPresentOrElse(
+                why -> check.failed(probe, why), () -> check.succeeded(probe, timeline.now()));
           }
         });
   }
