@@ -60,8 +60,9 @@ public final class FakeClocks {
         library.toString(),
         "FAKETIME",
         "+0 x" + rate,
+        // Otherwise the real clock has to reach a fake deadline, and no timed wait of a JVM ends.
         "FAKETIME_FORCE_MONOTONIC_FIX",
-        "0");
+        "1");
   }
 
   /** Offsets a wall clock by {@code seconds}. */
