@@ -168,8 +168,8 @@ final class TortureRun {
     Map<String, String> servers = servers(memory);
     boolean names =
         preloads.noCalls().isEmpty() && plan.faults().stream().anyMatch(FaultKind::needsHostNames);
-    // Our namespaces' addresses are not loopback, but no other host can reach them.
-    servers.put("insecure", Boolean.toString(network.limitation().isEmpty()));
+    // Our namespaces' addresses and our names are not loopback, but no other host can reach them.
+    servers.put("insecure", Boolean.toString(names || network.limitation().isEmpty()));
     ClusterShape shape =
         new ClusterShape(plan.nodes(), plan.groups(), servers, plan.jvmFlags(), plan.tls(), names);
     return new TortureCluster(command, network, disks, preloads, shape, directory);
