@@ -115,6 +115,17 @@ class TorturePlanTest {
     assertThat(refusal("--nodes", "10")).contains("out of range");
   }
 
+  @Test
+  void aLastingRunNeedsFaultsThatCanLast() {
+    assertThat(refusal("--lasting", "--fault", "kill-all")).contains("'kill-all' has no lasting");
+    assertThat(refusal("--lasting", "--fault", "mute", "--target", "all")).contains("at 'all'");
+    assertThat(refusal("--lasting", "--fault", "none")).contains("no lasting fault");
+    assertThat(refusal("--lasting", "--target", "nobody")).contains("no lasting fault");
+    assertThat(refusal("--lasting", "--nodes", "5")).contains("three nodes");
+    assertThat(refusal("--lasting", "--workload", "bank")).contains("--workload");
+    assertThat(refusal("--target", "leader")).contains("needs --lasting");
+  }
+
   private static String refusal(String... args) {
     StringWriter err = new StringWriter();
     CommandLine line =

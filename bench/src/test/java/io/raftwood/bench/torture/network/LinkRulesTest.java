@@ -41,6 +41,14 @@ class LinkRulesTest {
   }
 
   @Test
+  void largePacketsAreDroppedToAndFromOneNode() {
+    LinkRules rules = new LinkRules(Set.of(), Map.of(), Set.of(), Set.of(), Set.of(2));
+    assertThat(filter(rules, 2))
+        .contains("10.0.0.0 meta length > 1000 drop", "10.0.0.1 meta length > 1000 drop");
+    assertThat(filter(rules, 0)).contains("10.0.0.2 meta length").doesNotContain("10.0.0.1");
+  }
+
+  @Test
   void everyFilterReplacesTheOneBefore() {
     assertThat(filter(LinkRules.NONE, 0)).contains("flush table inet torture");
   }
