@@ -12,7 +12,8 @@ package io.raftwood.it;
  *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
  *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
  *       expiry-seconds}, {@code expiry-ttl}, {@code compare-seconds}, {@code unread-seconds} of a
- *       watcher, {@code leader-kills}, {@code leader-silences}.
+ *       watcher, {@code leader-kills}, {@code leader-silences}, {@code lasting-all}, {@code
+ *       lasting-groups}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
  *       backup-records}, {@code backup-nodes}, {@code backup-entries}, {@code import-records},
  *       {@code console-elements}, {@code group-mib}, {@code group-value-kib}, {@code top-keys},

@@ -333,6 +333,16 @@ class TortureIT {
         .contains("FAILED pins: a change hides no key");
   }
 
+  /** Negative control: without it a green run says nothing about service while a fault lasts. */
+  @Test
+  @Tag("release")
+  void aStalledLeaderThatStaysIsNoticed() throws Exception {
+    String[] options = "--lasting --fault hung-sync --target leader --groups 1".split(" ");
+
+    assertThat(defective("stalled-leader-stays", options).text())
+        .contains("FAILED service: hung-sync at leader");
+  }
+
   /** Negative control: without it a green run says nothing about who can be elected. */
   @Test
   @Tag("release")

@@ -40,6 +40,12 @@ final class TortureProcess {
 
   /** Runs it to its end; its clusters are kept below {@code directory} if they are not green. */
   static Ending run(Path directory, String... args) throws IOException, InterruptedException {
+    return run(directory, LIMIT, args);
+  }
+
+  /** The same for a run that may take as long as {@code limit}. */
+  static Ending run(Path directory, Duration limit, String... args)
+      throws IOException, InterruptedException {
     SharedCluster.stop();
     List<String> arguments = new ArrayList<>(List.of("torture"));
     arguments.addAll(List.of(args));
@@ -54,7 +60,7 @@ final class TortureProcess {
     List<String> flags = List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, CLIENTS_HEAP);
     ServerProcess process = PackagedProgram.start(flags, out, environment, arguments);
     try {
-      if (!process.awaitEnd(LIMIT)) {
+      if (!process.awaitEnd(limit)) {
         throw new AssertionError("torture does not end:\n" + Files.readString(out));
       }
       return new Ending(process.exitCode(), Files.readString(out, StandardCharsets.UTF_8));
