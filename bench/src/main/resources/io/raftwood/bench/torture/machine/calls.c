@@ -114,7 +114,7 @@ OF_FD(read) OF_FD(readv) AND_64(OF_FD, pread) AND_64(OF_FD, pwrite) AND_64(OF_FD
 AND_64(OF_FD, ftruncate) AND_64(OF_FD, fallocate) AND_64(OF_FD, posix_fallocate)
 AND_64(OF_FD, fstat) AND_64(OF_FD, fstatfs) AND_64(OF_FD, fstatvfs)
 AND_64(OF_PATH, open) OF_PATH(__open_2) AND_64(OF_PATH, fopen) OF_PATH(opendir) OF_PATH(access)
-AND_64(OF_PATH, stat) AND_64(OF_PATH, lstat) AND_64(OF_PATH, statvfs)
+AND_64(OF_PATH, stat) AND_64(OF_PATH, lstat) AND_64(OF_PATH, statfs) AND_64(OF_PATH, statvfs)
 OF_PATH(rename) OF_PATH(link) OF_PATH(unlink) OF_PATH(remove) OF_PATH(mkdir) OF_PATH(rmdir)
 AND_64(OF_PATH_AT, openat) AND_64(OF_PATH_AT, fstatat) OF_PATH_AT(statx)
 OF_PATH_AT(renameat) OF_PATH_AT(unlinkat)
