@@ -6,6 +6,7 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The export and import of one family's data as backup items; an item is a record, an entry or a
@@ -62,7 +63,7 @@ public interface Archive {
   boolean allows(RestoreRule rule);
 
   /**
-   * Puts an item; idempotent.
+   * Puts an item; idempotent while no client removes it, unless the rule continues keys.
    *
    * @throws io.raftwood.bytes.MalformedBytesException when it is not an item
    */
@@ -76,6 +77,11 @@ public interface Archive {
   /** Puts one of the {@link #units}. */
   default Landing putUnit(ApplyContext context, RestoreRule rule, List<Bytes> unit) {
     return put(context, rule, unit.get(0));
+  }
+
+  /** Names what {@code item} is a part of, unless it has landed as it should. */
+  default Optional<Unstored> unstored(Bytes item, Landing landing) {
+    return Optional.empty();
   }
 
   /** Whether only Redis' clients have written the keys of database 0 among the items. */
@@ -97,6 +103,8 @@ public interface Archive {
     /** The item had expired; nothing changed. */
     EXPIRED,
     /** The name has another kind, or the list lacks the preceding elements; nothing changed. */
-    REFUSED
+    REFUSED,
+    /** It can be stored once a purge has ended; nothing changed. */
+    DEFERRED
   }
 }

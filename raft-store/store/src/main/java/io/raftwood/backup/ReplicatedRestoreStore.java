@@ -1,7 +1,9 @@
 package io.raftwood.backup;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Sha256;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.RequestOptions;
@@ -40,6 +42,11 @@ public final class ReplicatedRestoreStore implements RestoreStore {
 
     /** The cluster's slot epoch, which grows whenever the groups or the rule change. */
     int slotEpoch();
+
+    /** The slot epoch at which the rule has last changed. */
+    default int ruleEpoch() {
+      return 0;
+    }
 
     /**
      * The group that owns {@code key}; one of {@link #groups}.
@@ -94,13 +101,20 @@ public final class ReplicatedRestoreStore implements RestoreStore {
       throw new MalformedBytesException("items of family " + family + " by " + rule);
     }
     List<List<Bytes>> units = archive.units(rule, items);
-    if (units.stream().anyMatch(unit -> unit.size() > RestoreCommand.KEY_ITEMS_MAX)) {
+    if (rule.isOfWholeKeys()
+        && units.stream().anyMatch(unit -> unit.size() > RestoreCommand.KEY_ITEMS_MAX)) {
       throw new MalformedBytesException("too many elements for one whole key");
     }
+    if (options.idempotencyKey().isPresent()
+        ? items.size() > RestoreCommand.ITEMS_MAX
+        : rule.continues()) {
+      throw new MalformedBytesException("not one command with an idempotency key");
+    }
     return divide(
-        new Chunk(rule == RestoreRule.RESTORE ? id : NO_ID, rule, family, redisAlone),
+        new Chunk(
+            rule == RestoreRule.RESTORE ? id : NO_ID, rule, family, redisAlone, units.size() > 1),
         units,
-        units.size() == 1 ? options : options.withKey(Optional.empty()));
+        options);
   }
 
   private CompletableFuture<RestoreResult> divide(
@@ -110,6 +124,8 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     }
     RequestOptions planned = options.plannedAt(client.slotEpoch());
 
+    Optional<Bytes> key =
+        options.idempotencyKey().map(given -> chunk.several ? underRule(given) : given);
     Archive archive = archive(chunk.family);
     Map<String, List<List<Bytes>>> byGroup =
         units.stream()
@@ -122,8 +138,17 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     }
     return sum(
         byGroup.entrySet().stream()
-            .map(part -> inTurn(part.getKey(), chunk, part.getValue(), planned))
+            .map(part -> inTurn(part.getKey(), chunk, part.getValue(), key, planned))
             .toList());
+  }
+
+  /**
+   * The halves of a split inherit the result for all their items. But another rule can bring items
+   * to a group that has a result for other ones, and would drop them.
+   */
+  private Bytes underRule(Bytes key) {
+    Bytes both = new ByteWriter().u64(client.ruleEpoch()).raw(key).toBytes();
+    return Bytes.wrap(Sha256.newDigest().digest(both.unsafeArray()));
   }
 
   /**
@@ -131,10 +156,14 @@ public final class ReplicatedRestoreStore implements RestoreStore {
    * split, the items that are left are divided anew.
    */
   private CompletableFuture<RestoreResult> inTurn(
-      String group, Chunk chunk, List<List<Bytes>> units, RequestOptions planned) {
-    int count = firstCommandUnits(units);
+      String group,
+      Chunk chunk,
+      List<List<Bytes>> units,
+      Optional<Bytes> key,
+      RequestOptions planned) {
+    int count = key.isPresent() ? units.size() : firstCommandUnits(units);
     List<List<Bytes>> rest = units.subList(count, units.size());
-    return send(group, chunk.of(units.subList(0, count)).withKey(planned.idempotencyKey()), planned)
+    return send(group, chunk.of(units.subList(0, count)).withKey(key), planned)
         .<CompletableFuture<RestoreResult>>handle(
             (first, failure) -> {
               if (failure != null) {
@@ -144,7 +173,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
               }
               return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
                   ? CompletableFuture.completedFuture(first)
-                  : inTurn(group, chunk, rest, planned).thenApply(first::plus);
+                  : inTurn(group, chunk, rest, key, planned).thenApply(first::plus);
             })
         .thenCompose(Function.identity());
   }
@@ -210,8 +239,9 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     return sum;
   }
 
-  /** The fields shared by the commands of one call. */
-  private record Chunk(Bytes id, RestoreRule rule, int family, boolean redisAlone) {
+  /** The fields shared by the commands of one call, and whether it has several units. */
+  private record Chunk(
+      Bytes id, RestoreRule rule, int family, boolean redisAlone, boolean several) {
     Command of(List<List<Bytes>> units) {
       List<Bytes> items = units.stream().flatMap(List::stream).toList();
       return command(new RestoreCommand.Put(id, rule, family, items, redisAlone));

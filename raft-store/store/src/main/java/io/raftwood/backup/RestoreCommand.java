@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A command that restores items into a group. Family {@link Family#RESTORE}, format 1, specified in
  * {@code docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 and 100 put. Safe to
- * repeat.
+ * repeat, but a put then brings back what clients have removed since.
  */
 public sealed interface RestoreCommand {
 

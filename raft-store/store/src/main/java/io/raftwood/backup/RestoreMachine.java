@@ -16,8 +16,10 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state machine that restores and imports items into a group. Stateless: all state is in the
@@ -142,8 +144,16 @@ public final class RestoreMachine implements Machine {
             "items of family " + command.family() + " by " + command.rule());
       }
       long[] landed = new long[Archive.Landing.values().length];
+      boolean names =
+          command.rule() != RestoreRule.RESTORE
+              && Feature.CONTINUED_IMPORTS.isEnabledAt(context.level());
+      Set<Unstored> unstored = new LinkedHashSet<>();
       for (List<Bytes> unit : archive.units(command.rule(), command.items())) {
-        landed[archive.putUnit(context, command.rule(), unit).ordinal()]++;
+        Archive.Landing landing = archive.putUnit(context, command.rule(), unit);
+        landed[landing.ordinal()]++;
+        if (names) {
+          archive.unstored(unit.get(0), landing).ifPresent(unstored::add);
+        }
       }
       if (!command.redisAlone()) {
         archive.markShared(context, command.items());
@@ -155,7 +165,8 @@ public final class RestoreMachine implements Machine {
           landed[Archive.Landing.KEPT.ordinal()],
           landed[Archive.Landing.EXPIRED.ordinal()],
           landed[Archive.Landing.REFUSED.ordinal()],
-          replaced);
+          replaced,
+          List.copyOf(unstored));
     }
   }
 

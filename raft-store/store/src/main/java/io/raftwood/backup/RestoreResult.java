@@ -4,6 +4,9 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a {@link RestoreCommand}.
@@ -14,11 +17,29 @@ import io.raftwood.bytes.MalformedBytesException;
  * @param expired items that had expired
  * @param refused items whose table is of another kind
  * @param replaced those of {@code written} that took the place of a live record or key
+ * @param unstored each named once; empty in a restore, and at earlier feature levels
  */
 public record RestoreResult(
-    Status status, long written, long kept, long expired, long refused, long replaced) {
+    Status status,
+    long written,
+    long kept,
+    long expired,
+    long refused,
+    long replaced,
+    List<Unstored> unstored) {
   private static final int FORMAT = 1;
   private static final int WITH_REPLACED = 2;
+  private static final int WITH_UNSTORED = 3;
+
+  public RestoreResult {
+    unstored = List.copyOf(unstored);
+  }
+
+  /** A result that names nothing. */
+  public RestoreResult(
+      Status status, long written, long kept, long expired, long refused, long replaced) {
+    this(status, written, kept, expired, refused, replaced, List.of());
+  }
 
   /** How a command ended. */
   public enum Status {
@@ -42,19 +63,25 @@ public record RestoreResult(
         kept + other.kept,
         expired + other.expired,
         refused + other.refused,
-        replaced + other.replaced);
+        replaced + other.replaced,
+        Stream.concat(unstored.stream(), other.unstored.stream()).distinct().toList());
   }
 
   public Bytes encode() {
+    int plain = replaced == 0 ? FORMAT : WITH_REPLACED;
     ByteWriter writer =
         new ByteWriter(24)
-            .u8(replaced == 0 ? FORMAT : WITH_REPLACED)
+            .u8(unstored.isEmpty() ? plain : WITH_UNSTORED)
             .u8(status.ordinal() + 1)
             .varint(written)
             .varint(kept)
             .varint(expired)
             .varint(refused);
-    return (replaced == 0 ? writer : writer.varint(replaced)).toBytes();
+    if (replaced > 0 || !unstored.isEmpty()) {
+      writer.varint(replaced);
+    }
+    unstored.forEach(one -> one.write(writer));
+    return writer.toBytes();
   }
 
   /**
@@ -66,7 +93,7 @@ public record RestoreResult(
     ByteReader reader = new ByteReader(bytes);
     int format = reader.u8();
     int tag = reader.u8();
-    if (format < FORMAT || format > WITH_REPLACED || tag < 1 || tag > Status.values().length) {
+    if (format < FORMAT || format > WITH_UNSTORED || tag < 1 || tag > Status.values().length) {
       throw new MalformedBytesException("restore result of format " + format + ", tag " + tag);
     }
     int max = Integer.MAX_VALUE;
@@ -77,8 +104,17 @@ public record RestoreResult(
             reader.count(max),
             reader.count(max),
             reader.count(max),
-            format == WITH_REPLACED ? reader.count(max) : 0);
+            format == FORMAT ? 0 : reader.count(max),
+            format == WITH_UNSTORED ? unstored(reader) : List.of());
     reader.expectEnd();
     return result;
+  }
+
+  private static List<Unstored> unstored(ByteReader reader) {
+    List<Unstored> all = new ArrayList<>();
+    do {
+      all.add(Unstored.read(reader));
+    } while (reader.remaining() > 0);
+    return all;
   }
 }

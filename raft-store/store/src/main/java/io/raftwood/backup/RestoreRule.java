@@ -18,7 +18,14 @@ public enum RestoreRule {
   /** A key with all its elements, unless anything has its name. */
   KEEP(3),
   /** A key with all its elements, in the place of whatever has its name. */
-  REPLACE(4);
+  REPLACE(4),
+  /**
+   * As {@link #IMPORT}, for a key that the import has begun or found absent: its elements and its
+   * expiry arrive whatever clients have made of it since. Not idempotent.
+   */
+  CONTINUE(5),
+  /** The same, but as {@link #OVERWRITE}; the key may also be a list that exists. */
+  CONTINUE_OVERWRITE(6);
 
   private final int number;
 
@@ -31,8 +38,21 @@ public enum RestoreRule {
     return this == KEEP || this == REPLACE;
   }
 
+  /** Whether it continues keys. It counts once for all adjacent elements of an object. */
+  public boolean continues() {
+    return this == CONTINUE || this == CONTINUE_OVERWRITE;
+  }
+
+  /** Whether an item takes the place of the element of its name. */
+  public boolean overwrites() {
+    return this == OVERWRITE || this == CONTINUE_OVERWRITE;
+  }
+
   /** The lowest feature level that has it. */
   public int level() {
+    if (continues()) {
+      return Feature.CONTINUED_IMPORTS.level();
+    }
     return isOfWholeKeys() ? Feature.WHOLE_KEY_IMPORTS.level() : FeatureLevel.FIRST;
   }
 

@@ -22,8 +22,9 @@ public interface RestoreStore {
       Bytes id, long revision, long clockMillis, RequestOptions options);
 
   /**
-   * Puts items, each into the group of its slot. An idempotency key counts only for a single unit,
-   * since it can stand for only one command.
+   * Puts items, each into the group of its slot. With an idempotency key, which a rule that
+   * continues keys needs, they may be at most {@value RestoreCommand#ITEMS_MAX}: it stands for one
+   * command in each group.
    *
    * @param redisAlone whether only Redis' clients have written them
    * @throws io.raftwood.bytes.MalformedBytesException when something is no item of the family or

@@ -152,7 +152,10 @@ public enum Feature {
   EMPTY_LISTINGS(8),
 
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
-  WORKER_SCRIPTS(8);
+  WORKER_SCRIPTS(8),
+
+  /** An import can continue a key that clients have emptied, and names what it does not store. */
+  CONTINUED_IMPORTS(9);
 
   private final int level;
 

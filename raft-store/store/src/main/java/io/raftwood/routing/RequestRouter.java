@@ -232,7 +232,7 @@ public final class RequestRouter implements GroupClient, Transactions {
             : "this node does not know the cluster map yet");
   }
 
-  GroupLocator locator() {
+  public GroupLocator locator() {
     return locator;
   }
 

@@ -42,6 +42,7 @@ class ReplicatedRestoreStoreTest {
     final Map<String, RestoredGroup> groups =
         Map.of("parent", new RestoredGroup(), "child", new RestoredGroup());
     final RestoreStore store = new ReplicatedRestoreStore(this, List.of(RestoredGroup.ARCHIVE));
+    int ruleEpoch;
     private int commandsLeft;
 
     Splitting(int commandsBefore) {
@@ -56,6 +57,11 @@ class ReplicatedRestoreStoreTest {
     @Override
     public int slotEpoch() {
       return commandsLeft < 0 ? 1 : 0;
+    }
+
+    @Override
+    public int ruleEpoch() {
+      return ruleEpoch;
     }
 
     @Override
@@ -116,6 +122,35 @@ class ReplicatedRestoreStoreTest {
     assertThat(cluster.store.put(ID, RestoreRule.KEEP, 1, items, false, options).join().written())
         .isEqualTo(1001);
     assertThat(cluster.groups.get("parent").items(1 << 20)).hasSize(1400);
+  }
+
+  @Test
+  void anIdempotencyKeyCoversAllItemsUnderOneSlotRule() {
+    Splitting cluster = new Splitting(9);
+    RequestOptions keyed = options.withKey(Optional.of(Bytes.utf8("key")));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(
+              cluster
+                  .store
+                  .put(ID, RestoreRule.IMPORT, 1, items(2500), false, keyed)
+                  .join()
+                  .written())
+          .isEqualTo(2500);
+    }
+    cluster.ruleEpoch++;
+    assertThat(
+            cluster
+                .store
+                .put(ID, RestoreRule.IMPORT, 1, items(2501), false, keyed)
+                .join()
+                .written())
+        .isEqualTo(1);
+    List<Bytes> tooMany = items(RestoreCommand.ITEMS_MAX + 1);
+    assertThatThrownBy(() -> cluster.store.put(ID, RestoreRule.IMPORT, 1, tooMany, false, keyed))
+        .isInstanceOf(MalformedBytesException.class);
+    assertThatThrownBy(
+            () -> cluster.store.put(ID, RestoreRule.CONTINUE, 1, members(1), false, options))
+        .isInstanceOf(MalformedBytesException.class);
   }
 
   @Test

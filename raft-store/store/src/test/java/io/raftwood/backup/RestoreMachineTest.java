@@ -238,6 +238,19 @@ class RestoreMachineTest {
     RestoreResult replacing = new RestoreResult(Status.DONE, 300, 1, 0, 2, 7);
     assertThat(replacing.encode()).isEqualTo(golden.get("result-replaced"));
     assertThat(RestoreResult.decode(replacing.encode())).isEqualTo(replacing);
+    RestoreResult naming =
+        new RestoreResult(
+            Status.DONE,
+            300,
+            1,
+            0,
+            2,
+            0,
+            List.of(
+                new Unstored(Unstored.ofKey(3, Bytes.utf8("k")), false),
+                new Unstored(Unstored.ofKey(0, Bytes.utf8("s")), true)));
+    assertThat(naming.encode()).isEqualTo(golden.get("result-unstored"));
+    assertThat(RestoreResult.decode(naming.encode())).isEqualTo(naming);
     assertThat(new ArchivePage(List.of(Bytes.of(7)), Optional.of(Bytes.of(9))).encode())
         .isEqualTo(golden.get("page"));
   }

@@ -30,6 +30,11 @@ public record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
   }
 
   @Override
+  public int ruleEpoch() {
+    return router.locator().ruleEpoch();
+  }
+
+  @Override
   public String groupOf(RoutingKey key) {
     return cluster
         .groupOf(key)

@@ -147,6 +147,43 @@ class ListArchiveTest {
     assertThat(queue()).isEqualTo("a b");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"CONTINUE", "CONTINUE_OVERWRITE"})
+  void aListIsContinuedAfterItWasDrainedOrBegunAnew(RestoreRule rule) {
+    put(rule, 0, "a");
+    target.call("lpop", "q");
+    put(rule, 1, "b");
+    assertThat(queue()).isEqualTo("b");
+    target.call("del", "q");
+    target.call("rpush", "q", "x");
+    put(rule, 2, "c");
+    assertThat(put(rule, 2, "c")).as("from another import").isEqualTo(Landing.REFUSED);
+    assertThat(put(rule, 4, "e")).as("from another import").isEqualTo(Landing.REFUSED);
+    assertThat(queue()).isEqualTo("x c");
+  }
+
+  @Test
+  void onlyOldElementsAreOverwritten() {
+    target.call("rpush", "q", "1", "2", "3", "4");
+    put(RestoreRule.CONTINUE_OVERWRITE, 0, "a");
+    target.call("lpop", "q", "2");
+    put(RestoreRule.CONTINUE_OVERWRITE, 1, "b");
+    target.call("lpush", "q", "x");
+    target.call("rpush", "q", "y");
+    put(RestoreRule.CONTINUE_OVERWRITE, 2, "c");
+    put(RestoreRule.CONTINUE_OVERWRITE, 3, "d");
+    assertThat(queue()).isEqualTo("x b c y d");
+  }
+
+  @Test
+  void aListWhoseElementsWereShiftedIsNotOverwrittenFurther() {
+    target.call("rpush", "q", "1", "2", "3", "4", "5");
+    put(RestoreRule.CONTINUE_OVERWRITE, 0, "a");
+    target.call("lrem", "q", "1", "2");
+    assertThat(put(RestoreRule.CONTINUE_OVERWRITE, 1, "b")).isEqualTo(Landing.REFUSED);
+    assertThat(queue()).isEqualTo("a 3 4 5");
+  }
+
   @Test
   void itemsKeepTheirFormatAndNeedLevelSix() {
     Bytes golden = GoldenFile.read("lists-1.hex").get("item");

@@ -4,6 +4,7 @@ import io.raftwood.backup.Archive;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
+import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
@@ -242,20 +243,41 @@ public final class RecordArchive implements Archive {
 
   @Override
   public List<List<Bytes>> units(RestoreRule rule, List<Bytes> items) {
-    return rule.isOfWholeKeys() ? WholeKeys.of(items) : Archive.super.units(rule, items);
+    return rule.isOfWholeKeys() || rule.continues()
+        ? WholeKeys.of(items)
+        : Archive.super.units(rule, items);
   }
 
   @Override
   public Landing putUnit(ApplyContext context, RestoreRule rule, List<Bytes> unit) {
     DatabaseItem first = DatabaseItem.decode(unit.get(0));
     ApplyContext database = Databases.in(first.database(), context);
-    if (!rule.isOfWholeKeys() || !ElementItem.isOne(first.item())) {
+    if (!(rule.isOfWholeKeys() || rule.continues()) || !ElementItem.isOne(first.item())) {
       return putInto(database, rule, first.item());
     }
-    return WholeKeys.put(
-        database,
-        rule,
-        unit.stream().map(item -> ElementItem.decode(DatabaseItem.decode(item).item())).toList());
+    List<ElementItem> elements =
+        unit.stream().map(item -> ElementItem.decode(DatabaseItem.decode(item).item())).toList();
+    return rule.continues()
+        ? ObjectArchive.putPiece(database, rule, elements)
+        : WholeKeys.put(database, rule, elements);
+  }
+
+  @Override
+  public Optional<Unstored> unstored(Bytes bytes, Landing landing) {
+    if (landing != Landing.REFUSED && landing != Landing.DEFERRED) {
+      return Optional.empty();
+    }
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    if (ElementItem.isOne(whole.item())) {
+      long key = Unstored.ofKey(whole.database(), ElementItem.decode(whole.item()).object());
+      return Optional.of(new Unstored(key, landing == Landing.DEFERRED));
+    }
+    RecordId id = RecordItem.decode(whole.item()).id();
+    long digest =
+        id.kind().inTable()
+            ? Unstored.ofTable(id.table())
+            : Unstored.ofKey(whole.database(), id.name());
+    return Optional.of(new Unstored(digest, false));
   }
 
   @Override
@@ -290,7 +312,8 @@ public final class RecordArchive implements Archive {
       return Landing.EXPIRED;
     }
     boolean object = isObject(context, item, stored);
-    if (isOtherKind(context, item, stored) || object && rule == RestoreRule.IMPORT) {
+    boolean merges = rule == RestoreRule.IMPORT || rule == RestoreRule.CONTINUE;
+    if (isOtherKind(context, item, stored) || object && merges) {
       return Landing.REFUSED;
     }
     if (stays(context, rule, row, stored, object)) {
@@ -328,6 +351,7 @@ public final class RecordArchive implements Archive {
       case KEEP:
         return object || stored.liveAt(context.clockMillis()).isPresent();
       case IMPORT:
+      case CONTINUE:
         return stored
             .liveAt(context.clockMillis())
             .filter(there -> there.version() >= row.version())

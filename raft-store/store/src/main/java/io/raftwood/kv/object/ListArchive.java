@@ -3,6 +3,8 @@ package io.raftwood.kv.object;
 import io.raftwood.backup.Archive.Landing;
 import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListEnd;
@@ -13,9 +15,13 @@ import java.util.Optional;
 /**
  * The part of {@link ObjectArchive} that is about lists. The items of a list have to arrive in
  * order, and may arrive again. Clients may push and pop meanwhile, so its length does not tell
- * which item is the next one: the detail of its head does. Pure functions.
+ * which item is the next one: the detail of its head does. While an import overwrites a list in
+ * pieces, the detail has the positions of the old elements instead, which pushes and pops do not
+ * change. Pure functions.
  */
 final class ListArchive {
+  private static final int POSITIONS_BYTES = 2 * Long.BYTES;
+
   private ListArchive() {}
 
   /**
@@ -54,20 +60,73 @@ final class ListArchive {
   /** Puts an item into a list that exists or was just begun. It does not save it. */
   static Landing put(StoredList list, RestoreRule rule, ElementItem item) {
     long index = ListIndex.index(item.element());
+    if (rule.continues()) {
+      return goOn(list, rule, index, item.value());
+    }
     long next = next(list, rule, index);
     if (index > next) {
       return Landing.REFUSED;
     }
     if (index == next) {
-      list.push(ListEnd.RIGHT, List.of(item.value()));
-      FoundObject now = list.object().found().orElseThrow();
-      list.object().reshape(now.size(), now.floor(), ListIndex.of(index + 1));
+      append(list, index, item.value());
     } else if (rule == RestoreRule.OVERWRITE) {
       list.set(index, item.value());
     } else {
       return Landing.KEPT;
     }
     return Landing.WRITTEN;
+  }
+
+  private static void append(StoredList list, long index, Bytes value) {
+    list.push(ListEnd.RIGHT, List.of(value));
+    note(list, ListIndex.of(index + 1));
+  }
+
+  private static void note(StoredList list, Bytes detail) {
+    FoundObject now = list.object().found().orElseThrow();
+    list.object().reshape(now.size(), now.floor(), detail);
+  }
+
+  /** A list without a detail is one that clients have begun anew. */
+  private static Landing goOn(StoredList list, RestoreRule rule, long index, Bytes value) {
+    Bytes detail = list.object().row().orElseThrow().detail();
+    if (rule.overwrites() && (index == 0 || detail.length() == POSITIONS_BYTES)) {
+      overwrite(list, index, value);
+    } else if (detail.isEmpty() || detail.equals(ListIndex.of(index))) {
+      append(list, index, value);
+    } else {
+      // Another import has written to it, or it is not known which elements are old.
+      return Landing.REFUSED;
+    }
+    return Landing.WRITTEN;
+  }
+
+  /** Replaces the first old element that clients have left, or else appends. */
+  private static void overwrite(StoredList list, long index, Bytes value) {
+    ObjectRow row = list.object().row().orElseThrow();
+    long first = row.size() == 0 ? 0 : row.firstPosition();
+    long from = first;
+    long to = first + row.size();
+    if (index > 0) {
+      ByteReader old = new ByteReader(row.detail());
+      from = Math.max(from, old.u64());
+      to = Math.min(to, old.u64());
+    }
+    if (from < to) {
+      list.set(from - first, value);
+      note(
+          list,
+          from + 1 == to
+              ? ListIndex.of(index + 1)
+              : new ByteWriter(POSITIONS_BYTES).u64(from + 1).u64(to).toBytes());
+    } else {
+      append(list, index, value);
+    }
+  }
+
+  /** The detail once elements have got other positions: no item may go by the former ones. */
+  static Bytes afterShift(Bytes detail) {
+    return detail.length() == POSITIONS_BYTES ? ListIndex.of(ListIndex.MAX) : detail;
   }
 
   /** The index of the item that would be appended. */

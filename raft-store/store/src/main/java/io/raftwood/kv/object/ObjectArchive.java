@@ -6,7 +6,9 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ForeignRows;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.SlotRange;
@@ -15,7 +17,11 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The part of {@link io.raftwood.kv.machine.RecordArchive} that is about objects. A cursor has the
@@ -191,6 +197,33 @@ public final class ObjectArchive {
     return landing;
   }
 
+  /** Puts adjacent elements of one object by a rule that continues keys. */
+  public static Landing putPiece(ApplyContext context, RestoreRule rule, List<ElementItem> piece) {
+    ElementItem first = piece.get(0);
+    StoredObject before = new StoredObject(context, first.object());
+    if (first.type() == ObjectType.STREAM
+        && before.row().filter(row -> row.type() == ObjectType.STREAM).isPresent()
+        && StreamArchive.mustWait(new StoredStream(context, before), first)) {
+      return Landing.DEFERRED;
+    }
+    Set<Landing> landed = EnumSet.noneOf(Landing.class);
+    piece.forEach(item -> landed.add(put(context, rule, item)));
+    StoredObject after = new StoredObject(context, first.object());
+    if (landed.contains(Landing.WRITTEN)) {
+      // A client may have begun the key anew. An expiry that a client has set stays.
+      if (first.expiryMillis() > context.clockMillis()
+          && after.row().orElseThrow().expiryMillis() == 0) {
+        after.expireAt(first.expiryMillis());
+        after.save();
+      }
+      after.report(EventName.RESTORE);
+    }
+    return Stream.of(Landing.REFUSED, Landing.WRITTEN, Landing.KEPT)
+        .filter(landed::contains)
+        .findFirst()
+        .orElse(Landing.EXPIRED);
+  }
+
   /** Makes the object that an item is of, unless a key has its name. */
   private static Landing begin(
       ApplyContext context, RestoreRule rule, StoredObject object, ElementItem item) {
@@ -214,7 +247,7 @@ public final class ObjectArchive {
   }
 
   private static Landing putElement(StoredObject object, RestoreRule rule, ElementItem item) {
-    if (rule != RestoreRule.OVERWRITE && object.found().orElseThrow().has(item.element())) {
+    if (!rule.overwrites() && object.found().orElseThrow().has(item.element())) {
       return Landing.KEPT;
     }
     object.put(item.element(), item.value(), item.fieldExpiryMillis());

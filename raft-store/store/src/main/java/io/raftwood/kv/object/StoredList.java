@@ -72,6 +72,10 @@ public record StoredList(StoredObject object) {
     for (int i = added - 1; i >= 0; i--) {
       push(end, List.of(values.get(i)));
     }
+    if (!values.isEmpty()) {
+      ObjectRow row = object.row().orElseThrow();
+      object.change(row.withDetail(ListArchive.afterShift(row.detail())), 0);
+    }
   }
 
   /** Replaces the element at {@code index}, which must exist. */
@@ -84,7 +88,7 @@ public record StoredList(StoredObject object) {
   public void replace(List<Bytes> values) {
     ObjectRow old = object.row().orElseThrow();
     object.empty();
-    object.reshape(0, Bytes.EMPTY, old.detail());
+    object.reshape(0, Bytes.EMPTY, ListArchive.afterShift(old.detail()));
     push(ListEnd.RIGHT, values);
   }
 

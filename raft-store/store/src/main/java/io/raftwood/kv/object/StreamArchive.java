@@ -113,7 +113,7 @@ public final class StreamArchive {
    */
   static Landing put(StoredStream stream, RestoreRule rule, ElementItem item) {
     StreamPart part = StreamPart.decode(item.element(), item.value());
-    boolean overwrite = rule == RestoreRule.OVERWRITE;
+    boolean overwrite = rule.overwrites();
     if (part instanceof Counters counters) {
       return raise(stream, counters);
     }
@@ -158,13 +158,24 @@ public final class StreamArchive {
     if (!isNew && !overwrite) {
       return Landing.KEPT;
     }
-    boolean first = stream.length() == 0 || entry.id().isBefore(stream.firstId());
-    if (first && stream.isBeingPurged()) {
+    if (isAmongTrimmed(stream, entry.id())) {
       return Landing.REFUSED;
     }
     stream.put(entry, isNew);
     raise(stream, new Counters(StreamId.MIN, StreamId.MIN, stream.length()));
     return Landing.WRITTEN;
+  }
+
+  /** Whether {@code item} is an entry that cannot be put until a purge has ended. */
+  static boolean mustWait(StoredStream stream, ElementItem item) {
+    Place place = Place.decode(item.element());
+    return place.kind() == Kind.ENTRY
+        && !stream.counters().lastId().isBefore(place.id())
+        && isAmongTrimmed(stream, place.id());
+  }
+
+  private static boolean isAmongTrimmed(StoredStream stream, StreamId id) {
+    return (stream.length() == 0 || id.isBefore(stream.firstId())) && stream.isBeingPurged();
   }
 
   private static boolean has(ConsumerGroup group, Place place) {

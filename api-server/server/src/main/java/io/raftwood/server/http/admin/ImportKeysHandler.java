@@ -40,6 +40,7 @@ import java.util.function.Function;
  */
 public final class ImportKeysHandler {
   private static final Bytes SAMPLES = Bytes.utf8("100");
+  private static final RedisReply LIST = new RedisReply.Status("list");
 
   private final RedisStore store;
   private final KvGroups groups;
@@ -64,10 +65,17 @@ public final class ImportKeysHandler {
 
   private void present(ApiExchange call) {
     int database = database(call);
-    askEach(
-        call,
-        name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))),
-        (name, count) -> name);
+    if (AdminParameters.flag(call, "lists")) {
+      askEach(
+          call,
+          name -> InDatabase.of(database, new RedisRead.Inspect(name, RedisRead.Trait.TYPE)),
+          (name, type) -> Optional.of(name).filter(found -> type.equals(LIST)));
+    } else {
+      askEach(
+          call,
+          name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))),
+          (name, count) -> positive(count).map(found -> name));
+    }
   }
 
   private void sizes(ApiExchange call) {
@@ -75,7 +83,14 @@ public final class ImportKeysHandler {
     askEach(
         call,
         name -> usage(database, name),
-        (name, bytes) -> new ByteWriter().u64(bytes).raw(name).toBytes());
+        (name, size) ->
+            positive(size).map(bytes -> new ByteWriter().u64(bytes).raw(name).toBytes()));
+  }
+
+  private static Optional<Long> positive(RedisReply reply) {
+    return reply instanceof RedisReply.Number found && found.number() > 0
+        ? Optional.of(found.number())
+        : Optional.empty();
   }
 
   private static RedisCommand usage(int database, Bytes name) {
@@ -90,9 +105,11 @@ public final class ImportKeysHandler {
         : (int) AdminParameters.number(call, "db", KvLimits.DATABASES - 1);
   }
 
-  /** Responds with an {@code item} for each name whose {@code read} gives a positive number. */
+  /** Responds with the {@code item}, if any, for each name and the reply to its {@code read}. */
   private void askEach(
-      ApiExchange call, Function<Bytes, RedisCommand> read, BiFunction<Bytes, Long, Bytes> item) {
+      ApiExchange call,
+      Function<Bytes, RedisCommand> read,
+      BiFunction<Bytes, RedisReply, Optional<Bytes>> item) {
     reply(
         call,
         Optional.empty(),
@@ -100,7 +117,8 @@ public final class ImportKeysHandler {
         parts -> found(parts, item));
   }
 
-  private static Reply found(List<Part> parts, BiFunction<Bytes, Long, Bytes> item) {
+  private static Reply found(
+      List<Part> parts, BiFunction<Bytes, RedisReply, Optional<Bytes>> item) {
     List<Bytes> found = new ArrayList<>();
     for (Part part : parts) {
       List<RedisReply> replies = ((RedisReply.Array) part.reply).replies();
@@ -108,9 +126,7 @@ public final class ImportKeysHandler {
         if (replies.get(i) instanceof RedisReply.Error) {
           return Reply.of(Outcome.PAGE_TOO_LARGE);
         }
-        if (replies.get(i) instanceof RedisReply.Number reply && reply.number() > 0) {
-          found.add(item.apply(part.names.get(i), reply.number()));
-        }
+        item.apply(part.names.get(i), replies.get(i)).ifPresent(found::add);
       }
     }
     return Reply.body(Outcome.OK, ArchivePage.encodeItems(found), "application/octet-stream");

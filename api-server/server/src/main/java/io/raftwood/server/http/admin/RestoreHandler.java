@@ -1,12 +1,14 @@
 package io.raftwood.server.http.admin;
 
 import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreCommand;
 import io.raftwood.backup.RestoreResult;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.backup.RestoreStore;
+import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabaseItem;
@@ -28,6 +30,7 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +150,8 @@ public final class RestoreHandler {
           case "overwrite" -> RestoreRule.OVERWRITE;
           case "keep" -> RestoreRule.KEEP;
           case "replace" -> RestoreRule.REPLACE;
+          case "continue" -> RestoreRule.CONTINUE;
+          case "continue-overwrite" -> RestoreRule.CONTINUE_OVERWRITE;
           default -> throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
         };
     if (AdminParameters.number(call, "family", 255) == RECORDS) {
@@ -177,7 +182,10 @@ public final class RestoreHandler {
   private void put(ApiExchange call, Bytes id, RestoreRule rule) {
     int family = (int) AdminParameters.number(call, "family", 255);
     Bytes body = call.body();
-    Optional<Bytes> key = rule.isOfWholeKeys() ? IdempotencyKey.of(call) : Optional.empty();
+    Optional<Bytes> key = rule == RestoreRule.RESTORE ? Optional.empty() : IdempotencyKey.of(call);
+    if (rule.continues() && key.isEmpty()) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, IdempotencyKey.HEADER);
+    }
     boolean redisAlone =
         AdminParameters.flag(call, "redis-alone")
             && Feature.SHARED_MARK.isEnabledAt(admin.levels().level());
@@ -220,6 +228,11 @@ public final class RestoreHandler {
     }
   }
 
+  private static JSONObject json(Unstored one) {
+    return JSONObject.of(
+        "digest", HexFormat.of().toHexDigits(one.digest()), "deferred", one.deferred());
+  }
+
   private static Reply reply(RestoreResult result) {
     switch (result.status()) {
       case NOT_EMPTY:
@@ -234,6 +247,9 @@ public final class RestoreHandler {
         fields.put("refused", result.refused());
         if (result.replaced() > 0) {
           fields.put("replaced", result.replaced());
+        }
+        if (!result.unstored().isEmpty()) {
+          fields.put("unstored", result.unstored().stream().map(RestoreHandler::json).toList());
         }
         Bytes json = Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n"));
         return Reply.body(Outcome.OK, json, "application/json");
