@@ -41,8 +41,15 @@ public final class CliProcess {
 
   /** Starts {@code raftwood args} against the cluster's nodes; output goes below {@code home}. */
   public static CliProcess start(Cluster cluster, Path home, String... args) throws IOException {
+    return startWithHeap(256, cluster, home, args);
+  }
+
+  /** Like {@link #start}, with a heap of {@code mebibytes}. */
+  public static CliProcess startWithHeap(int mebibytes, Cluster cluster, Path home, String... args)
+      throws IOException {
     Path out = Files.createTempFile(home, "cli", ".out");
-    List<String> flags = List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, "-Xmx256m");
+    List<String> flags =
+        List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, "-Xmx" + mebibytes + "m");
     Map<String, String> environment =
         Map.of("RAFTWOOD_ENDPOINTS", endpoints(cluster), "RAFTWOOD_TIMEOUT", "120");
     return new CliProcess(PackagedProgram.start(flags, out, environment, List.of(args)), out);
@@ -87,7 +94,7 @@ public final class CliProcess {
   }
 
   /** Waits for its end; the exit code. */
-  int await() throws InterruptedException {
+  public int await() throws InterruptedException {
     if (!process.awaitEnd(LIMIT)) {
       process.kill();
       throw new AssertionError("the command did not end within " + LIMIT);

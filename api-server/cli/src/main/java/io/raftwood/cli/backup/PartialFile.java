@@ -6,6 +6,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /**
  * The file of a backup or export until it is complete. Its writer locks it, and the kernel releases
@@ -29,15 +30,21 @@ public final class PartialFile {
 
   /** Opens or creates {@code partial}, and locks it. Rename or delete it before closing it. */
   public static FileChannel open(Path partial) throws IOException {
+    return tryOpen(partial)
+        .orElseThrow(() -> new IOException("another command is writing " + partial));
+  }
+
+  /** Like {@link #open}; empty if another command has the lock. */
+  public static Optional<FileChannel> tryOpen(Path partial) throws IOException {
     FileChannel channel =
         FileChannel.open(
             partial, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     // If the name is gone, this may be the file that the lock's last holder has just completed.
     if (lock(channel, false) == Use.WRITTEN || Files.notExists(partial)) {
       channel.close();
-      throw new IOException("another command is writing " + partial);
+      return Optional.empty();
     }
-    return channel;
+    return Optional.of(channel);
   }
 
   static Use useOf(Path partial) {

@@ -79,7 +79,7 @@ public record ApiRequest(
     return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry);
   }
 
-  private ApiRequest withRetry(Retry policy) {
+  public ApiRequest withRetry(Retry policy) {
     return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy);
   }
 

@@ -12,10 +12,12 @@ import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
+import io.raftwood.cli.transfer.cluster.ImportCalls;
 import io.raftwood.cli.transfer.cluster.ImportCounts;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.file.PartImport;
 import io.raftwood.cli.transfer.file.PartOptions;
 import io.raftwood.cli.transfer.follow.FollowOptions;
@@ -152,7 +154,12 @@ public final class ImportCommand implements Callable<Integer> {
         fromFile(session, pace);
       } else {
         ImportSink sink =
-            new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ false);
+            new ImportSink(
+                session,
+                new TargetKeys(session),
+                ImportRule.byItem(overwrite),
+                /* redisAlone= */ false,
+                what -> session.warn(ImportCalls.warning(what)));
         Path kept = state.orElse(Path.of("hustdb-import.state"));
         new HustdbImport(
                 new HustdbSource(
@@ -319,8 +326,8 @@ public final class ImportCommand implements Callable<Integer> {
           ExitCode.FAILED,
           "rejected "
               + Plural.of(counts.refused(), "record")
-              + ": a table of the same name is of another kind here, a list lacks the elements before,"
-              + " or a stream lacks the group");
+              + ": a key or table of the same name is of another kind here, a list lacks the elements before"
+              + " or was changed meanwhile, or a stream lacks the group");
     }
   }
 }

@@ -1,30 +1,24 @@
 package io.raftwood.cli.transfer.cluster;
 
-import com.alibaba.fastjson2.JSON;
-import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.Retry;
-import io.raftwood.cli.client.Target;
-import io.raftwood.cli.client.WriteOptions;
+import io.raftwood.cli.transfer.cluster.ImportCalls.Item;
 import io.raftwood.cli.transfer.item.ImportItem;
-import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A buffer that sends records and tree entries to a cluster in idempotent batches. Everything added
- * is stored after {@link #flush}. Methods throw {@link
- * io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
+ * A buffer that sends records and tree entries to a cluster in batches. Everything added is stored
+ * after {@link #flush}. Methods throw {@link io.raftwood.cli.command.CommandFailedException}. Not
+ * thread-safe.
  */
 public final class ImportSink implements ImportItem.Sink {
-  private static final String PATH = "/admin/import";
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_ITEMS = 2000;
 
@@ -33,19 +27,38 @@ public final class ImportSink implements ImportItem.Sink {
 
   private final CommandSession session;
   private final ImportRule rule;
-  private final boolean redisAlone;
-  private final List<Bytes> items = new ArrayList<>();
+  private final ImportCalls calls;
+  private final KeptLists keptLists;
+  private final List<Item> items = new ArrayList<>();
   private final List<ImportItem.TreeEntry> entries = new ArrayList<>();
   private Optional<Supplier<ImportProbe>> witness = Optional.empty();
+  private boolean continues;
   private long itemBytes;
   private long entryBytes;
   private ImportCounts counts = ImportCounts.NONE;
 
-  /** {@code redisAlone} says that only Redis' clients have written the source. */
-  public ImportSink(CommandSession session, ImportRule rule, boolean redisAlone) {
+  /**
+   * Sends by {@code rule}.
+   *
+   * @param redisAlone whether only Redis' clients have written the source
+   * @param unstored gets an item of each key or table with refused items, as far as that is known
+   */
+  public ImportSink(
+      CommandSession session,
+      TargetKeys target,
+      ImportRule rule,
+      boolean redisAlone,
+      Consumer<ImportItem> unstored) {
     this.session = session;
     this.rule = rule;
-    this.redisAlone = redisAlone;
+    this.calls = new ImportCalls(session, target, redisAlone, unstored);
+    this.keptLists = new KeptLists(target);
+  }
+
+  /** Makes it a sink for keys that were found absent, or removed. It then counts only refusals. */
+  public ImportSink forNewKeys() {
+    continues = true;
+    return this;
   }
 
   public ImportRule rule() {
@@ -61,53 +74,76 @@ public final class ImportSink implements ImportItem.Sink {
     } else if (item.expiryMillis() == 0 && database == 0) {
       offerWitness(id.name(), () -> ImportProbe.of(id));
     }
-    add(List.of(new DatabaseItem(database, item.encode()).encode()));
+    add(List.of(Item.of(database, item)));
   }
 
   @Override
   public void element(int database, ElementItem item) {
-    add(List.of(new DatabaseItem(database, item.encode()).encode()));
+    add(List.of(Item.of(database, item)));
   }
 
   /** Adds all elements of an object, which then share a request. */
   public void object(List<ImportItem.Element> elements) {
     ImportItem.Element first = elements.get(0);
-    if (!first.isExpiredAt(Long.MAX_VALUE)) {
+    if (rule.isOfWholeKeys() && !first.isExpiredAt(Long.MAX_VALUE)) {
       offerWitness(first.name(), () -> ImportProbe.of(first));
     }
     add(encoded(elements));
   }
 
-  /**
-   * Begins an object at once, and leaves the outcome uncounted. Without the idempotency key, a
-   * retry would take the first attempt's elements for a client's.
-   */
+  /** Whether the cluster has the list that {@code first} begins, and keeps it. */
+  public boolean keepsList(ImportItem.Element first) {
+    return rule == ImportRule.NEWER && keptLists.without(encoded(List.of(first))).isEmpty();
+  }
+
+  /** Begins an object at once, under a rule of whole keys, and leaves the outcome uncounted. */
   public ImportCounts firstPiece(List<ImportItem.Element> elements) {
-    return send(
-        ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey()), rule, encoded(elements));
+    return calls.put(rule, encoded(elements));
   }
 
-  /** Continues at once the object that {@link #firstPiece} has begun. */
-  public void laterPiece(List<ImportItem.Element> elements) {
-    count(new ImportCounts(0, 0, 0, 0, send(ImportRule.NEWER, encoded(elements)).refused()));
+  /** Continues at once an object that the import has begun or found absent, and counts that. */
+  public ImportCounts piece(List<ImportItem.Element> elements) {
+    ImportCounts outcome = calls.continueKeys(rule == ImportRule.OVERWRITE, encoded(elements));
+    int size = elements.size();
+    if (outcome.refused() > 0) {
+      count(new ImportCounts(0, 0, 0, 0, size));
+    } else if (!rule.isOfWholeKeys()) {
+      boolean expired = outcome.written() + outcome.kept() == 0;
+      count(new ImportCounts(expired ? 0 : size, 0, 0, expired ? size : 0, 0));
+    }
+    return outcome;
   }
 
-  private static List<Bytes> encoded(List<ImportItem.Element> elements) {
-    return elements.stream()
-        .map(one -> new DatabaseItem(one.database(), one.item().encode()).encode())
-        .toList();
+  private static List<Item> encoded(List<ImportItem.Element> elements) {
+    return elements.stream().map(one -> Item.of(one.database(), one.item())).toList();
   }
 
-  private void add(List<Bytes> encoded) {
-    long bytes = encoded.stream().mapToLong(Bytes::length).sum();
-    if (itemBytes + bytes > CALL_BYTES || items.size() + encoded.size() > CALL_ITEMS) {
+  private void add(List<Item> more) {
+    long bytes = more.stream().mapToLong(item -> item.encoded().length()).sum();
+    if (itemBytes + bytes > CALL_BYTES
+        || items.size() + more.size() > CALL_ITEMS
+        || endsCutList(more.get(0))) {
       sendRecords();
     }
-    items.addAll(encoded);
+    items.addAll(more);
     itemBytes += bytes;
     if (itemBytes >= CALL_BYTES) {
       sendRecords();
     }
+  }
+
+  /**
+   * At earlier levels, only the counts of a request of its own tell what became of a list's rest.
+   */
+  private boolean endsCutList(Item next) {
+    return continues
+        && !items.isEmpty()
+        && items
+            .get(0)
+            .ofList()
+            .filter(first -> !first.beginsList() && !next.read().continues(first))
+            .isPresent()
+        && !calls.canContinue();
   }
 
   /** Creates a tree, unless it exists. */
@@ -136,24 +172,16 @@ public final class ImportSink implements ImportItem.Sink {
   }
 
   private void sendRecords() {
-    if (!items.isEmpty()) {
-      count(send(rule, items));
-      items.clear();
-      itemBytes = 0;
+    List<Item> sent = rule == ImportRule.NEWER && !continues ? keptLists.without(items) : items;
+    count(new ImportCounts(0, 0, items.size() - sent.size(), 0, 0));
+    if (!sent.isEmpty()) {
+      count(
+          continues
+              ? calls.continueKeys(rule == ImportRule.OVERWRITE, sent)
+              : calls.put(rule, sent));
     }
-  }
-
-  private ImportCounts send(ImportRule by, List<Bytes> encoded) {
-    return send(ApiRequest.post(PATH, Target.CLUSTER, Retry.SEQUENTIAL), by, encoded);
-  }
-
-  private ImportCounts send(ApiRequest bare, ImportRule by, List<Bytes> encoded) {
-    ApiRequest request =
-        bare.with("family", 1)
-            .with("rule", by.parameter)
-            .with("redis-alone", String.valueOf(redisAlone))
-            .withBody(ArchivePage.encodeItems(encoded));
-    return ImportCounts.of(JSON.parseObject(session.send(request).text()));
+    items.clear();
+    itemBytes = 0;
   }
 
   private void sendEntries() {

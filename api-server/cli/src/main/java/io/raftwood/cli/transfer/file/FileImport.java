@@ -91,7 +91,7 @@ final class FileImport implements ImportFile.Visitor {
   }
 
   private void stepIfDue() {
-    if (visited - done >= STEP && writer.isBetweenKeys()) {
+    if (visited - done >= STEP && writer.settle()) {
       sink.flush();
       position.reached(JSONObject.of(file.places(), visited, "sha256", file.digest()));
       done = visited;
@@ -105,7 +105,7 @@ final class FileImport implements ImportFile.Visitor {
     long refused = sink.counts().refused();
     return "the lines before it were imported"
         + (writer.isBetweenKeys() ? "" : " up to their last key")
-        + (refused == 0 ? "" : ", except " + refused + " whose table is of another kind here")
+        + (refused == 0 ? "" : ", except " + refused + " that were rejected")
         + "; fix the line and run the import again";
   }
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the selected items of a file to a sink. Under a rule of whole keys it holds an object back
- * until its last element, so that one command stores it. A larger object goes in pieces, and is
- * noted on disk meanwhile. Methods throw {@link CommandFailedException}. Not thread-safe.
+ * Gives the selected items of a file to a sink. It holds an object back until its last element, so
+ * that one command stores it. A larger object goes in pieces. If the next run would keep a part of
+ * it, it is noted on disk meanwhile. Methods throw {@link CommandFailedException}. Not thread-safe.
  */
 final class ItemWriter {
   private static final int PIECE_BYTES = 1 << 20;
@@ -36,6 +36,8 @@ final class ItemWriter {
     /** There were none, or they had expired. */
     UNDECIDED,
     BEGUN,
+    /** They were added to an object that exists. */
+    MERGED,
     SKIPPED
   }
 
@@ -47,9 +49,22 @@ final class ItemWriter {
     this.unfinished = unfinished;
   }
 
-  /** Whether a checkpoint may be taken: the sink has all items so far. */
   boolean isBetweenKeys() {
     return open.isEmpty();
+  }
+
+  /**
+   * Gives the sink all items so far, if a later run could go on from here; returns whether it has.
+   * Within a key that is so only if its rest can be merged, which that of a list cannot.
+   */
+  boolean settle() {
+    if (open.isPresent()
+        && stage != Stage.UNDECIDED
+        && !sink.rule().isOfWholeKeys()
+        && piece.stream().noneMatch(ImportItem.Element::isOfList)) {
+      sendPiece();
+    }
+    return piece.isEmpty();
   }
 
   /** Takes the file's next item. If that ends an object, {@code betweenKeys} runs before it. */
@@ -63,10 +78,9 @@ final class ItemWriter {
       return;
     }
     if (open.isEmpty() && selected.get() instanceof ImportItem.OfKey key && unfinished.has(key)) {
-      target.remove(key.database(), List.of(key.name()));
-      unfinished.forget(key);
+      claim(key);
     }
-    if (sink.rule().isOfWholeKeys() && selected.get() instanceof ImportItem.Element element) {
+    if (selected.get() instanceof ImportItem.Element element) {
       if (piece.size() == RestoreCommand.KEY_ITEMS_MAX || pieceBytes >= PIECE_BYTES) {
         sendPiece();
       }
@@ -78,6 +92,14 @@ final class ItemWriter {
     }
   }
 
+  /** Takes over {@code key}, and removes what an interrupted import has left of it. */
+  private void claim(ImportItem.OfKey key) {
+    if (unfinished.claim(key)) {
+      target.remove(key.database(), List.of(key.name()));
+      unfinished.forget(key);
+    }
+  }
+
   /** Completes the open object, if there is one. */
   void endKey() {
     if (open.isEmpty()) {
@@ -86,10 +108,11 @@ final class ItemWriter {
     if (stage == Stage.UNDECIDED) {
       sink.object(takePiece());
     } else {
-      ImportItem key = piece.get(0);
+      Optional<ImportItem.Element> key = piece.stream().findFirst();
       sendPiece();
-      unfinished.forget(key);
+      key.ifPresent(unfinished::forget);
     }
+    unfinished.close();
     stage = Stage.UNDECIDED;
     open = Optional.empty();
   }
@@ -103,19 +126,43 @@ final class ItemWriter {
 
   private void sendPiece() {
     List<ImportItem.Element> elements = takePiece();
+    if (elements.isEmpty()) {
+      return;
+    }
     if (stage == Stage.UNDECIDED) {
-      stage = begin(elements);
+      sink.flush();
+      claim(elements.get(0));
+      stage = sink.rule().isOfWholeKeys() ? beginWhole(elements) : beginMerging(elements);
     } else if (stage == Stage.BEGUN) {
-      sink.laterPiece(elements);
+      sink.piece(elements);
+    } else if (stage == Stage.MERGED) {
+      sink.object(elements);
     }
   }
 
-  private Stage begin(List<ImportItem.Element> elements) {
+  private Stage beginMerging(List<ImportItem.Element> elements) {
     ImportItem.Element first = elements.get(0);
-    sink.flush();
+    if (first.isOfList() ? !first.beginsList() || sink.keepsList(first) : exists(first)) {
+      sink.object(elements);
+      return Stage.MERGED;
+    }
+    if (!first.isOfList() || sink.rule() == ImportRule.OVERWRITE) {
+      sink.piece(elements);
+      return Stage.BEGUN;
+    }
+    return unfinished.begin(first, () -> sink.piece(elements)).refused() > 0
+        ? Stage.SKIPPED
+        : Stage.BEGUN;
+  }
+
+  private boolean exists(ImportItem.OfKey key) {
+    return !target.present(key.database(), List.of(key.name())).isEmpty();
+  }
+
+  private Stage beginWhole(List<ImportItem.Element> elements) {
+    ImportItem.Element first = elements.get(0);
     // A key that is to be kept must never be noted: the next run would remove it.
-    if (sink.rule() == ImportRule.KEEP
-        && !target.present(first.database(), List.of(first.name())).isEmpty()) {
+    if (sink.rule() == ImportRule.KEEP && exists(first)) {
       sink.count(new ImportCounts(0, 0, 1, 0, 0));
       return Stage.SKIPPED;
     }

@@ -7,6 +7,7 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
+import io.raftwood.cli.transfer.cluster.ImportCalls;
 import io.raftwood.cli.transfer.cluster.ImportCounts;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
@@ -14,6 +15,7 @@ import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.ImportInput;
+import io.raftwood.cli.transfer.state.StateLock;
 import io.raftwood.level.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -96,16 +98,43 @@ public final class PartImport {
 
   /** Imports, and gives the counts to {@code report}. */
   public void run(TransferProgress pace, Consumer<ImportCounts> report) throws IOException {
+    // While another import has the usual checkpoint, this one gets its own, and resumes from that.
+    Path own = StateLock.beside(home(), rule + selection.identity());
+    Optional<StateLock> usual = Files.exists(own) ? Optional.empty() : StateLock.tryOn(home());
+    StateLock lock =
+        usual
+            .or(() -> StateLock.tryOn(own))
+            .orElseThrow(
+                () ->
+                    new CommandFailedException(
+                        ExitCode.FAILED,
+                        "another import is using " + own + ": give each its own --state"));
+    try (lock;
+        unfinished) {
+      run(usual.isPresent() ? state : state.map(shared -> own), pace, report);
+    }
+  }
+
+  private void run(Optional<Path> checkpoint, TransferProgress pace, Consumer<ImportCounts> report)
+      throws IOException {
     ImportFile file = open(true);
     ImportSink sink =
-        new ImportSink(session, rule, file.isRedisAlone() || selection.isRedisAlone());
+        new ImportSink(
+            session,
+            target,
+            rule,
+            file.isRedisAlone() || selection.isRedisAlone(),
+            what -> {
+              pace.end();
+              session.warn(ImportCalls.warning(what));
+            });
     FileImport writes =
         new FileImport(
             file,
             sink,
             new ItemWriter(sink, selection, target, unfinished),
             pace,
-            new ImportPosition(session, sink, state, selection.identity()));
+            new ImportPosition(session, sink, checkpoint, selection.identity()));
     long skipped = writes.resume(input);
     if (room.hasLimits()) {
       ImportSurvey survey = new ImportSurvey(session, rule, room, unfinished, label -> {});

@@ -3,6 +3,8 @@ package io.raftwood.cli.transfer.item;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.ListIndex;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 
@@ -93,6 +95,14 @@ public sealed interface ImportItem {
     @Override
     public OfKey in(int otherDatabase) {
       return new Element(otherDatabase, item);
+    }
+
+    public boolean isOfList() {
+      return item.type() == ObjectType.LIST;
+    }
+
+    public boolean beginsList() {
+      return isOfList() && ListIndex.index(item.element()) == 0;
     }
 
     @Override

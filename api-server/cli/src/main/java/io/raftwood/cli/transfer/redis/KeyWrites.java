@@ -5,6 +5,7 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.item.ItemSink;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,10 +24,24 @@ public final class KeyWrites extends KeyDestination {
         position,
         overwrite ? "overwrite" : "keep",
         "The import is not complete. Run it again to resume.");
-    this.sink = new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ true);
+    this.sink =
+        new ImportSink(
+                session,
+                target,
+                ImportRule.byItem(overwrite),
+                /* redisAlone= */ true,
+                this::leaveOut)
+            .forNewKeys();
     this.room = new DatabaseRoom(session, target);
     this.guarded = room.guard(sink);
     this.overwrite = overwrite;
+  }
+
+  private void leaveOut(ImportItem item) {
+    if (item instanceof ImportItem.OfKey key && position.isWaiting(key.name())) {
+      position.leftOut(
+          key.name(), "another client changed the key in the cluster during the import");
+    }
   }
 
   @Override
@@ -59,7 +74,10 @@ public final class KeyWrites extends KeyDestination {
 
   @Override
   void abandon(Bytes object) {
-    target.remove(position.database(), List.of(object));
+    // One that is left out already is another client's.
+    if (position.isWaiting(object)) {
+      target.remove(position.database(), List.of(object));
+    }
     position.inFlight(List.of(), List.of());
   }
 }

@@ -203,12 +203,17 @@ public final class RedisPosition {
     save();
   }
 
-  /** Notes on disk that the keys of {@code expiries} are complete, and that none is in flight. */
+  /**
+   * Notes on disk that the keys of {@code expiries} are complete unless they were left out, and
+   * that none is in flight.
+   */
   void written(Map<Bytes, Long> expiries) {
-    expiries.keySet().forEach(name -> settle(name, WRITTEN));
+    List<Map.Entry<Bytes, Long>> stored =
+        expiries.entrySet().stream().filter(key -> isWaiting(key.getKey())).toList();
+    stored.forEach(key -> settle(key.getKey(), WRITTEN));
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
     String prefix = database() == 0 ? "" : database() + ":";
-    expiries.entrySet().stream()
+    stored.stream()
         .max(Comparator.comparingLong(RedisPosition::end))
         .ifPresent(key -> witnesses.put(prefix + key.getKey().toHex(), end(key)));
     if (witnesses.size() > WITNESSES_MAX) {
@@ -237,7 +242,7 @@ public final class RedisPosition {
     leftOut.add(choice.all() ? database() : 0, name, why);
   }
 
-  /** Counts items that the target has rejected. */
+  /** Counts what the target has rejected; at earlier feature levels it does not name the keys. */
   void refused(long items) {
     kept.put(REFUSED, kept.getLongValue(REFUSED) + items);
   }
@@ -281,10 +286,7 @@ public final class RedisPosition {
   public List<String> gaps() {
     List<String> gaps = new ArrayList<>(leftOut.summary());
     if (kept.getLongValue(REFUSED) > 0) {
-      gaps.add(
-          kept.getLongValue(REFUSED)
-              + " values: another client changed the type of their keys in the cluster during the"
-              + " import");
+      gaps.add("the values whose keys another client changed in the cluster during the import");
     }
     return gaps;
   }

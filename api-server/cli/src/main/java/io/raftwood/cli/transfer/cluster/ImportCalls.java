@@ -1,0 +1,188 @@
+package io.raftwood.cli.transfer.cluster;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.backup.Unstored;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.client.WriteOptions;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.cli.transfer.item.ImportItem;
+import io.raftwood.kv.DatabaseItem;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.level.Feature;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * The requests that store items. Each has an idempotency key: otherwise a retry would bring back
+ * what clients have popped since the first attempt. Methods throw {@link CommandFailedException}.
+ * Not thread-safe.
+ */
+public final class ImportCalls {
+  private static final String PATH = "/admin/import";
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int PAUSES_MAX = 1500;
+
+  private final CommandSession session;
+  private final TargetKeys target;
+  private final boolean redisAlone;
+  private final Consumer<ImportItem> unstored;
+
+  /** The items of a key are adjacent, so this suffices to name it once. */
+  private Optional<Long> named = Optional.empty();
+
+  /** An item as it is sent, and as it was read. */
+  record Item(ImportItem read, Bytes encoded) {
+    static Item of(int database, RecordItem item) {
+      return new Item(
+          ImportItem.of(database, item), new DatabaseItem(database, item.encode()).encode());
+    }
+
+    static Item of(int database, ElementItem item) {
+      return new Item(
+          new ImportItem.Element(database, item),
+          new DatabaseItem(database, item.encode()).encode());
+    }
+
+    Optional<ImportItem.Element> ofList() {
+      return read instanceof ImportItem.Element element && element.isOfList()
+          ? Optional.of(element)
+          : Optional.empty();
+    }
+
+    /** That of its key or table. */
+    long digest() {
+      return read instanceof ImportItem.OfKey key
+          ? Unstored.ofKey(key.database(), key.name())
+          : Unstored.ofTable(((ImportItem.TableRecord) read).item().id().table());
+    }
+  }
+
+  ImportCalls(
+      CommandSession session,
+      TargetKeys target,
+      boolean redisAlone,
+      Consumer<ImportItem> unstored) {
+    this.session = session;
+    this.target = target;
+    this.redisAlone = redisAlone;
+    this.unstored = unstored;
+  }
+
+  /** The line that names the key or table of {@code item} to people. */
+  public static String warning(ImportItem item) {
+    return "raftwood: not imported completely: "
+        + (item instanceof ImportItem.TableRecord record
+            ? "table " + PrintableBytes.escaped(record.item().id().table())
+            : item.label());
+  }
+
+  /** Whether {@link #continueKeys} works whatever clients do. */
+  boolean canContinue() {
+    return target.has(Feature.CONTINUED_IMPORTS.level());
+  }
+
+  /** Stores {@code items} by {@code rule}. */
+  ImportCounts put(ImportRule rule, List<Item> items) {
+    JSONObject response = send(rule.parameter, items);
+    ImportCounts counts = ImportCounts.of(response);
+    unstored(response, false, items).forEach(this::name);
+    if (counts.refused() > 0 && !response.containsKey("unstored")) {
+      nameIfOneKey(items);
+    }
+    return counts;
+  }
+
+  /**
+   * Stores {@code items} of keys that the import has begun or found absent. Only whether a count is
+   * 0 has a meaning.
+   */
+  ImportCounts continueKeys(boolean overwrite, List<Item> items) {
+    if (!canContinue()) {
+      ImportCounts counts = put(ImportRule.byItem(overwrite), items);
+      // These rules skip the elements of a list that a client has begun anew.
+      boolean cut = counts.kept() > 0 && items.stream().allMatch(item -> item.ofList().isPresent());
+      if (cut) {
+        nameIfOneKey(items);
+      }
+      return cut ? counts.plus(new ImportCounts(0, 0, 0, 0, counts.kept())) : counts;
+    }
+    ImportCounts counts = ImportCounts.NONE;
+    List<Item> left = items;
+    for (int pauses = 0; !left.isEmpty(); pauses++) {
+      if (pauses > PAUSES_MAX) {
+        throw new CommandFailedException(
+            ExitCode.FAILED,
+            left.get(0).read().label()
+                + ": the entries that a client has trimmed are still being removed; run the import again");
+      }
+      LockSupport.parkNanos(pauses == 0 ? 0 : PAUSE.toNanos());
+      JSONObject response = send(overwrite ? "continue-overwrite" : "continue", left);
+      counts = counts.plus(ImportCounts.of(response));
+      unstored(response, false, left).forEach(this::name);
+      left = unstored(response, true, left);
+    }
+    return counts;
+  }
+
+  private JSONObject send(String rule, List<Item> items) {
+    ApiRequest request =
+        ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
+            // Older nodes ignore the key of most requests.
+            .withRetry(Retry.SEQUENTIAL)
+            .with("family", 1)
+            .with("rule", rule)
+            .with("redis-alone", String.valueOf(redisAlone))
+            .withBody(ArchivePage.encodeItems(items.stream().map(Item::encoded).toList()));
+    try {
+      return JSON.parseObject(session.send(request).text());
+    } catch (CommandFailedException e) {
+      // The advice for an unknown outcome is about an option that an import does not have.
+      throw e.exitCode() == ExitCode.UNKNOWN
+          ? new CommandFailedException(e.exitCode(), e.token(), e.reason())
+          : e;
+    }
+  }
+
+  /** Those of {@code items} whose keys or tables the response lists as deferred, or as refused. */
+  private static List<Item> unstored(JSONObject response, boolean deferred, List<Item> items) {
+    if (!response.containsKey("unstored")) {
+      return List.of();
+    }
+    Set<Long> digests =
+        response.getList("unstored", JSONObject.class).stream()
+            .filter(one -> one.getBooleanValue("deferred") == deferred)
+            .map(one -> HexFormat.fromHexDigitsToLong(one.getString("digest")))
+            .collect(Collectors.toSet());
+    return items.stream().filter(item -> digests.contains(item.digest())).toList();
+  }
+
+  /** Groups at earlier levels name nothing. */
+  private void nameIfOneKey(List<Item> items) {
+    if (items.stream().mapToLong(Item::digest).distinct().count() == 1) {
+      name(items.get(0));
+    }
+  }
+
+  private void name(Item item) {
+    Optional<Long> digest = Optional.of(item.digest());
+    if (!named.equals(digest)) {
+      named = digest;
+      unstored.accept(item.read());
+    }
+  }
+}
