@@ -1,5 +1,7 @@
 package io.raftwood.cli.transfer.redis;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
@@ -17,6 +19,9 @@ public final class KeyWrites extends KeyDestination {
   private final DatabaseRoom room;
   private final ItemSink guarded;
   private final boolean overwrite;
+
+  /** Those of the keys in flight that another client has taken over. */
+  private final Set<Bytes> taken = new HashSet<>();
 
   public KeyWrites(CommandSession session, RedisPosition position, boolean overwrite) {
     super(
@@ -39,6 +44,7 @@ public final class KeyWrites extends KeyDestination {
 
   private void leaveOut(ImportItem item) {
     if (item instanceof ImportItem.OfKey key && position.isWaiting(key.name())) {
+      taken.add(key.name());
       position.leftOut(
           key.name(), "another client changed the key in the cluster during the import");
     }
@@ -57,6 +63,7 @@ public final class KeyWrites extends KeyDestination {
       room.replacing(
           position.database(), Stream.concat(strings.stream(), objects.stream()).toList());
     }
+    taken.clear();
     position.inFlight(strings, objects);
     if (overwrite) {
       // A string replaces the existing key, but elements would be merged into it.
@@ -74,8 +81,7 @@ public final class KeyWrites extends KeyDestination {
 
   @Override
   void abandon(Bytes object) {
-    // One that is left out already is another client's.
-    if (position.isWaiting(object)) {
+    if (!taken.contains(object)) {
       target.remove(position.database(), List.of(object));
     }
     position.inFlight(List.of(), List.of());
