@@ -98,9 +98,13 @@ public final class PartImport {
 
   /** Imports, and gives the counts to {@code report}. */
   public void run(TransferProgress pace, Consumer<ImportCounts> report) throws IOException {
+    if (state.isEmpty()) {
+      run(state, pace, report);
+      return;
+    }
     // While another import has the usual checkpoint, this one gets its own, and resumes from that.
-    Path own = StateLock.beside(home(), rule + selection.identity());
-    Optional<StateLock> usual = Files.exists(own) ? Optional.empty() : StateLock.tryOn(home());
+    Path own = StateLock.beside(state.get(), rule + selection.identity());
+    Optional<StateLock> usual = Files.exists(own) ? Optional.empty() : StateLock.tryOn(state.get());
     StateLock lock =
         usual
             .or(() -> StateLock.tryOn(own))
@@ -109,9 +113,8 @@ public final class PartImport {
                     new CommandFailedException(
                         ExitCode.FAILED,
                         "another import is using " + own + ": give each its own --state"));
-    try (lock;
-        unfinished) {
-      run(usual.isPresent() ? state : state.map(shared -> own), pace, report);
+    try (lock) {
+      run(usual.isPresent() ? state : Optional.of(own), pace, report);
     }
   }
 
@@ -152,7 +155,9 @@ public final class PartImport {
     }
     pace.expect(input.size());
     pace.limitFromNow();
-    writes.run();
+    try (unfinished) {
+      writes.run();
+    }
     pace.end();
     if (skipped == 0) {
       warnOfMissing();

@@ -1,7 +1,5 @@
 package io.raftwood.cli.transfer.redis;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
@@ -9,7 +7,9 @@ import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.item.ItemSink;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
