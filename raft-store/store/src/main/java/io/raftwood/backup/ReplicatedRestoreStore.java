@@ -10,6 +10,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.List;
 import java.util.Map;
@@ -171,11 +172,28 @@ public final class ReplicatedRestoreStore implements RestoreStore {
                     ? divide(chunk, units, planned)
                     : CompletableFuture.failedFuture(failure);
               }
+              if (key.isPresent() && isOfFewer(first, chunk, units)) {
+                return CompletableFuture.failedFuture(
+                    new OutcomeUnknownException(
+                        "the idempotency key has a result for fewer items"));
+              }
               return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
                   ? CompletableFuture.completedFuture(first)
                   : inTurn(group, chunk, rest, key, planned).thenApply(first::plus);
             })
         .thenCompose(Function.identity());
+  }
+
+  /**
+   * A group repeats a result also to a node that does not know of its split yet. That result may be
+   * of an earlier attempt through another node, which has sent it only the items of its half.
+   */
+  private boolean isOfFewer(RestoreResult result, Chunk chunk, List<List<Bytes>> units) {
+    long deferred = result.unstored().stream().filter(Unstored::deferred).count();
+    long landed = result.written() + result.kept() + result.expired() + result.refused();
+    List<Bytes> items = units.stream().flatMap(List::stream).toList();
+    return result.status() == RestoreResult.Status.DONE
+        && landed + deferred < archive(chunk.family).units(chunk.rule, items).size();
   }
 
   private static int firstCommandUnits(List<List<Bytes>> units) {

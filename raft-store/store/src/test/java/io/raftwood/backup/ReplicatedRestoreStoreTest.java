@@ -15,6 +15,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,6 +152,16 @@ class ReplicatedRestoreStoreTest {
     assertThatThrownBy(
             () -> cluster.store.put(ID, RestoreRule.CONTINUE, 1, members(1), false, options))
         .isInstanceOf(MalformedBytesException.class);
+  }
+
+  @Test
+  void theResultForOneHalfOfASplitDoesNotStandForBoth() {
+    Splitting cluster = new Splitting(9);
+    RequestOptions keyed = options.withKey(Optional.of(Bytes.utf8("key")));
+    // A node that knows the split has reached only the parent. The retry's node does not know it.
+    cluster.store.put(ID, RestoreRule.CONTINUE, 1, items(2), false, keyed).join();
+    assertThatThrownBy(cluster.store.put(ID, RestoreRule.CONTINUE, 1, items(3), false, keyed)::join)
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
