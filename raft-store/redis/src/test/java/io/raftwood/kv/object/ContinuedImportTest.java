@@ -63,6 +63,13 @@ class ContinuedImportTest {
   }
 
   @Test
+  void aPieceWhoseElementsClientsHaveWrittenGivesTheExpiryToo() {
+    redis.call("sadd", "k", "a");
+    assertThat(put(RestoreRule.CONTINUE, member("a")).kept()).isEqualTo(1);
+    assertThat(redis.call("pexpiretime", "k")).isEqualTo(new RedisReply.Number(EXPIRY));
+  }
+
+  @Test
   void aStreamsEntriesWaitForThePurgeOfTrimmedOnes() {
     for (int i = 0; i < 1100; i++) {
       redis.call("xadd", "k", "9-" + i, "f", "v");

@@ -209,13 +209,16 @@ public final class ObjectArchive {
     Set<Landing> landed = EnumSet.noneOf(Landing.class);
     piece.forEach(item -> landed.add(put(context, rule, item)));
     StoredObject after = new StoredObject(context, first.object());
-    if (landed.contains(Landing.WRITTEN)) {
-      // A client may have begun the key anew. An expiry that a client has set stays.
-      if (first.expiryMillis() > context.clockMillis()
-          && after.row().orElseThrow().expiryMillis() == 0) {
-        after.expireAt(first.expiryMillis());
-        after.save();
-      }
+    // A client may have begun the key anew. An expiry that a client has set stays.
+    boolean lacksExpiry =
+        (landed.contains(Landing.WRITTEN) || landed.contains(Landing.KEPT))
+            && first.expiryMillis() > context.clockMillis()
+            && after.row().filter(row -> row.expiryMillis() == 0).isPresent();
+    if (lacksExpiry) {
+      after.expireAt(first.expiryMillis());
+      after.save();
+    }
+    if (lacksExpiry || landed.contains(Landing.WRITTEN)) {
       after.report(EventName.RESTORE);
     }
     return Stream.of(Landing.REFUSED, Landing.WRITTEN, Landing.KEPT)
