@@ -176,6 +176,20 @@ class ListArchiveTest {
   }
 
   @Test
+  void whatIsPushedToThePositionOfAPoppedElementIsNotOld() {
+    target.call("rpush", "q", "1", "2", "3", "4");
+    put(RestoreRule.CONTINUE_OVERWRITE, 0, "a");
+    target.call("rpop", "q");
+    target.call("lmove", "q", "q", "left", "right");
+    target.call("lpop", "q");
+    target.call("lpush", "q", "x");
+    put(RestoreRule.CONTINUE_OVERWRITE, 1, "b");
+    put(RestoreRule.CONTINUE_OVERWRITE, 2, "c");
+    put(RestoreRule.CONTINUE_OVERWRITE, 3, "d");
+    assertThat(queue()).isEqualTo("x b a c d");
+  }
+
+  @Test
   void aListWhoseElementsWereShiftedIsNotOverwrittenFurther() {
     target.call("rpush", "q", "1", "2", "3", "4", "5");
     put(RestoreRule.CONTINUE_OVERWRITE, 0, "a");

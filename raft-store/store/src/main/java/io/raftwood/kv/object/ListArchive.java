@@ -16,8 +16,7 @@ import java.util.Optional;
  * The part of {@link ObjectArchive} that is about lists. The items of a list have to arrive in
  * order, and may arrive again. Clients may push and pop meanwhile, so its length does not tell
  * which item is the next one: the detail of its head does. While an import overwrites a list in
- * pieces, the detail has the positions of the old elements instead, which pushes and pops do not
- * change. Pure functions.
+ * pieces, the detail has the positions of the old elements that are left instead. Pure functions.
  */
 final class ListArchive {
   private static final int POSITIONS_BYTES = 2 * Long.BYTES;
@@ -114,14 +113,23 @@ final class ListArchive {
     }
     if (from < to) {
       list.set(from - first, value);
-      note(
-          list,
-          from + 1 == to
-              ? ListIndex.of(index + 1)
-              : new ByteWriter(POSITIONS_BYTES).u64(from + 1).u64(to).toBytes());
+      note(list, from + 1 == to ? ListIndex.of(index + 1) : positions(from + 1, to));
     } else {
       append(list, index, value);
     }
+  }
+
+  private static Bytes positions(long from, long to) {
+    return new ByteWriter(POSITIONS_BYTES).u64(from).u64(to).toBytes();
+  }
+
+  /** The detail of a list that has only these positions: a push may reuse those of popped ones. */
+  static Bytes within(Bytes detail, long from, long to) {
+    if (detail.length() != POSITIONS_BYTES) {
+      return detail;
+    }
+    ByteReader old = new ByteReader(detail);
+    return positions(Math.max(from, old.u64()), Math.min(to, old.u64()));
   }
 
   /** The detail once elements have got other positions: no item may go by the former ones. */

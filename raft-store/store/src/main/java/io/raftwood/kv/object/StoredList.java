@@ -102,6 +102,7 @@ public record StoredList(StoredObject object) {
 
   private void reshape(long first, long size) {
     Bytes floor = new ByteWriter(Long.BYTES).u64(first).toBytes();
-    object.reshape(size, floor, object.row().orElseThrow().detail());
+    Bytes detail = object.row().orElseThrow().detail();
+    object.reshape(size, floor, ListArchive.within(detail, first, first + size));
   }
 }
