@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
@@ -100,6 +101,11 @@ record AdminAssembly(
     new StorageMetrics(node.tablets.disk()).register(registry);
     new ReadPoolMetrics(node.tablets.disk()).register(registry);
     DiskMetrics.register(node.disk, node.runtime.disk(), replicas, registry);
+    CounterWithCallback.builder()
+        .name("raftwood_raft_slow_links_total")
+        .help("Times that a leader on this node gave way because the network held up its entries.")
+        .callback(callback -> callback.call(node.runtime.slowLinks().doubleValue()))
+        .register(registry);
     node.machines.trees().register(registry, replicas);
     SyncMetrics.register(node.lag, registry);
     ChangeMetrics.register(feeds.records(), replicas, registry);

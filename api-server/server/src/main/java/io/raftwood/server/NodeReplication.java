@@ -100,7 +100,9 @@ final class NodeReplication implements AutoCloseable {
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
     disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
     probe = new DiskProbe(directory.resolve(ServerNode.TABLETS), runtime.disk());
-    var peers = new StallGuard.Peers(self, cluster::nodes, board, runtime.transport());
+    var peers =
+        new StallGuard.Peers(
+            self, cluster::nodes, board, runtime.transport(), runtime.slowLinks()::get);
     stalls = new StallGuard(runtime.disk(), tablets.disk(), config.raft().electionTimeout(), peers);
     replicas =
         new ReplicaHost(

@@ -15,6 +15,9 @@ public final class DiskWatch {
   /** A longer gap between two ticks is a pause of the process, for which the disk is not blamed. */
   private static final Duration STEP_MAX = Duration.ofSeconds(1);
 
+  /** Two ticks: the quickest write can span one. */
+  private static final Duration SLOW = Duration.ofMillis(500);
+
   /** The throughput of a slow disk: 5 MB/s. */
   private static final long NANOS_PER_BYTE = 200;
 
@@ -92,6 +95,11 @@ public final class DiskWatch {
   /** The longest recent {@link #waiting}. */
   public Duration latency() {
     return latency;
+  }
+
+  /** Whether a checkpoint, which syncs about a dozen times, would stop apply for seconds. */
+  public boolean isSlow() {
+    return latency.compareTo(SLOW) >= 0;
   }
 
   public Verdict verdict() {

@@ -10,6 +10,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.DiskWatch;
+import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.storage.DiskReads;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -49,11 +51,20 @@ public final class StallGuard implements AutoCloseable {
   private final Peers peers;
   private Duration probation = Duration.ZERO;
   private boolean slow;
+  private long slowLinks;
   private long tickNanos;
 
-  /** The cluster, of which {@code nodes} includes this node. Nothing of it may block. */
+  /**
+   * The cluster, of which {@code nodes} includes this node. Nothing of it may block.
+   *
+   * @param slowLinks how often a leader here has given way because of them
+   */
   public record Peers(
-      String self, Supplier<List<NodeRecord>> nodes, StatusBoard board, PeerTransport transport) {}
+      String self,
+      Supplier<List<NodeRecord>> nodes,
+      StatusBoard board,
+      PeerTransport transport,
+      LongSupplier slowLinks) {}
 
   public StallGuard(DiskWatch watch, DiskReads reads, Duration electionTimeout, Peers peers) {
     this.watch = watch;
@@ -88,7 +99,13 @@ public final class StallGuard implements AutoCloseable {
       // No more I/O threads may be lost to reads.
       reads.assumeSlow();
     }
-    probation = stalled ? PROBATION : probation.minus(elapsed);
+    long slowLinksBefore = slowLinks;
+    slowLinks = peers.slowLinks().getAsLong();
+    if (slowLinks > slowLinksBefore) {
+      probation = JRaftRuntime.LINK_PROBATION;
+    }
+    probation =
+        Collections.max(List.of(probation.minus(elapsed), stalled ? PROBATION : Duration.ZERO));
     tell(stalled ? waited : Duration.ZERO);
     if (stalled && !before) {
       LOG.error(

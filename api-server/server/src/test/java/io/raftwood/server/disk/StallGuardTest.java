@@ -27,6 +27,7 @@ class StallGuardTest {
   private static final List<PeerId> VOTERS = MAP.nodes().stream().map(NodeRecord::peer).toList();
 
   private long nanos;
+  private long slowLinks;
   private List<String> up = List.of("n2", "n3");
   private final StatusBoard board = new StatusBoard(() -> nanos);
   private final DiskWatch watch = new DiskWatch();
@@ -35,7 +36,7 @@ class StallGuardTest {
           watch,
           DiskReads.INLINE,
           Duration.ofSeconds(2),
-          new StallGuard.Peers("n1", MAP::nodes, board, this::deliver));
+          new StallGuard.Peers("n1", MAP::nodes, board, this::deliver, () -> slowLinks));
 
   @Test
   void aWriteThatHangsForTwoElectionTimeoutsIsAStallUntilItEnds() {
@@ -128,6 +129,15 @@ class StallGuardTest {
           guard.tick(Duration.ofHours(1));
           assertThat(watch.verdict().stalled()).isFalse();
         });
+  }
+
+  @Test
+  void aNodeThatGaveWayForSlowLinksIsNotPreferredForFiveMinutes() {
+    slowLinks++;
+    pass(298);
+    assertThat(board.warming().contains("n1")).isTrue();
+    pass(4);
+    assertThat(board.warming().contains("n1")).isFalse();
   }
 
   private boolean givesWay() {

@@ -90,7 +90,9 @@ public record LastingFault(FaultKind kind, Target target) {
 
   /** The time from the onset within which the sound nodes must serve again. */
   public Duration bound() {
-    return timeouts(5);
+    // A slow link is told from a busy one by three late seconds, and a second for each MB in
+    // flight.
+    return timeouts(kind == FaultKind.SLOW_LINK ? 8 : 5);
   }
 
   /** The longest time between two successes that is steady service. */

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.raftwood.raft.jraft.patch.AppendLimits;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The appends to one follower: paced, queued, and counted in the limits until their replies. */
@@ -14,6 +15,7 @@ final class FollowerAppends {
   private final AppendLimits limits;
   private final OutgoingEntries queue;
   private final AppendPacer pacer;
+  private final AtomicInteger inFlight = new AtomicInteger();
 
   /** The follower's connection for entries. */
   interface Link {
@@ -43,6 +45,11 @@ final class FollowerAppends {
   /** Whether appends wait for a large entry. */
   boolean isBusy() {
     return queue.isBusy();
+  }
+
+  /** Whether an append has been sent, and has got no reply yet. */
+  boolean awaitsReply() {
+    return inFlight.get() > 0;
   }
 
   private void enqueue(AppendEntriesRequest request, InvokeCallback callback) {
@@ -78,8 +85,10 @@ final class FollowerAppends {
     public void send(AppendEntriesRequest request, Runnable over) {
       long bytes = request.getData().size();
       long extraMillis = limits.sending(bytes - queuedBytes);
+      inFlight.incrementAndGet();
       whenOver.set(
           () -> {
+            inFlight.decrementAndGet();
             limits.sent(bytes);
             over.run();
           });

@@ -6,6 +6,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.apply.ReplicaState;
@@ -49,6 +50,7 @@ final class Housekeeping {
   private final SnapshotTaker snapshots;
   private final LogRetention retention;
   private final PurgePacer pacer;
+  private final DiskWatch disk;
   private final Housekeepers keepers;
   private boolean begun;
   private boolean postponed;
@@ -66,7 +68,9 @@ final class Housekeeping {
       ReplicaRole role,
       ReplicaSnapshots snapshots,
       ContainedExceptions contained,
-      PurgePacer pacer) {
+      PurgePacer pacer,
+      DiskWatch disk) {
+    this.disk = disk;
     this.pacer = pacer;
     this.spec = spec;
     this.settings = settings;
@@ -119,7 +123,7 @@ final class Housekeeping {
     }
     postponed = snapshots.isHeld() || !retention.isIdle() && retention.postponesSnapshots();
     if (!postponed) {
-      group.snapshots().reclaims().run(group::freeSpace);
+      group.snapshots().reclaims().run(sparesDisk(), group::freeSpace);
       if (tookSnapshot(group, now, flushDue)) {
         return;
       }
@@ -144,11 +148,24 @@ final class Housekeeping {
       // A snapshot at the last one's index stores nothing, but compacts the log before it.
       snapshotNanos = now;
       flushNanos = now;
-      role.bytesSinceSnapshot().set(0);
-      snapshots.takeAtOnce(workLimit(), this::logFailure);
+      long bytes = role.bytesSinceSnapshot().getAndSet(0);
+      boolean canWait = bytes < settings.snapshotLogBytes();
+      snapshots.takeAtOnce(workLimit(), () -> canWait && putsOff(bytes), this::logFailure);
       return true;
     }
     return false;
+  }
+
+  /** If a snapshot is put off, its {@code bytes} of log count towards the next one. */
+  private boolean putsOff(long bytes) {
+    boolean spares = sparesDisk();
+    role.bytesSinceSnapshot().addAndGet(spares ? bytes : 0);
+    return spares;
+  }
+
+  /** Apply waits for a snapshot's checkpoint, so a slow disk gets only those that cannot wait. */
+  private boolean sparesDisk() {
+    return disk.isSlow() && !scarce();
   }
 
   private boolean scarce() {

@@ -141,10 +141,12 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
     snapshots = startSnapshots(runtime, settings);
     PurgePacer pacer = new PurgePacer(proposals, state::level, state::purgeable, alarm);
-    housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
+    housekeeping =
+        new Housekeeping(spec, settings, state, role, snapshots, contained, pacer, runtime.disk());
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
-    stalled = new StalledReplicators(spec.group(), handle.node(), runtime.background());
+    stalled =
+        new StalledReplicators(spec.group(), handle.node(), runtime.background(), proposals::nudge);
     ticking =
         runtime
             .ticker()
@@ -282,6 +284,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     if (!ticking.isCancelled()) {
       splits.run(this);
     }
+  }
+
+  StalledReplicators stalled() {
+    return stalled;
   }
 
   private void tick() {

@@ -29,6 +29,7 @@ import io.raftwood.raft.jraft.request.ReadIndexProcessor;
 import io.raftwood.raft.jraft.request.TransferAnnouncement;
 import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.time.WallClocks;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -38,6 +39,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What all replicas of a node share: the Raft port, the transport, timers and threads.
@@ -47,6 +49,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * no object serialization.
  */
 public final class JRaftRuntime implements AutoCloseable {
+  /** For so long after giving way for slow links, a replica does not do so again. */
+  public static final Duration LINK_PROBATION = Duration.ofMinutes(5);
+
   private static final int RAFT_RPC_THREADS = 4;
   private static final int DIAL_THREADS = 2;
   private static final int DIAL_QUEUE = 1024;
@@ -76,6 +81,7 @@ public final class JRaftRuntime implements AutoCloseable {
 
   private final SnapshotTraffic snapshots = new SnapshotTraffic();
   private final DiskWatch disk = new DiskWatch();
+  private final AtomicLong slowLinks = new AtomicLong();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile boolean cli;
   private volatile boolean closing;
@@ -203,6 +209,11 @@ public final class JRaftRuntime implements AutoCloseable {
   /** Times the replicas' log writes, and tells them of a stall. */
   public DiskWatch disk() {
     return disk;
+  }
+
+  /** How often a leader here has given way because its links were slow. */
+  public AtomicLong slowLinks() {
+    return slowLinks;
   }
 
   FileThreads files() {

@@ -37,14 +37,17 @@ final class Reclaims {
     shortagesSeen = spec.tablets().shortages();
   }
 
-  /** Starts the next step by calling {@code snapshot}, if one is due. */
-  void run(Function<Cleanup, CompletableFuture<Void>> snapshot) {
+  /** Starts the next step by calling {@code snapshot}, if one is due; waste may have to wait. */
+  void run(boolean wasteWaits, Function<Cleanup, CompletableFuture<Void>> snapshot) {
     if (!step.isDone() || spec.space().here().get() == DiskSpace.EXHAUSTED) {
       return;
     }
     long shortages = spec.tablets().shortages();
     boolean goesOn = taker.isUnfinished() && !step.isCompletedExceptionally();
-    if (taker.isWasteful() && !tablet.get().awaitsSpace() && (goesOn || pause.passed())) {
+    if (!wasteWaits
+        && taker.isWasteful()
+        && !tablet.get().awaitsSpace()
+        && (goesOn || pause.passed())) {
       step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
     } else if (requested || (shortages != shortagesSeen && pause.passed())) {
       // The space that any tablet waits for may be in files that only this snapshot keeps.

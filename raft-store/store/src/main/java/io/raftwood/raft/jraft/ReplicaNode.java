@@ -32,6 +32,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile DiskWatch disk = new DiskWatch();
   private volatile ReplicationClient client;
   private volatile Optional<CommitNotices> notices = Optional.empty();
+  private volatile Optional<SlowLinks> links = Optional.empty();
   private volatile ReadIndexClock.Source clock = OptionalLong::empty;
 
   ReplicaNode(String groupId, PeerId self, Supplier<CompletableFuture<Void>> settled) {
@@ -51,6 +52,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.loadsFrom(log);
     client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, runtime.alarm()));
+    links = Optional.of(new SlowLinks(this, client, runtime.slowLinks()::incrementAndGet));
     client.silentWhile(this::givesWay);
     client.stands(runtime.guard()::mayStand);
     CommitNotices made = new CommitNotices(this, client);
@@ -86,18 +88,22 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   }
 
   /**
-   * Whether this node's disk has stalled and the other voters are better off without it. It then
-   * sends them nothing, so they elect a leader as after a partition (decision 46). Never waits.
+   * Whether this node's disk has stalled or its links are slow, and the other voters are better off
+   * without it. It then sends them nothing, so they elect a leader as after a partition (decision
+   * 46). Never waits.
    */
   boolean givesWay() {
     DiskWatch.Verdict verdict = disk.verdict();
-    return verdict.stalled()
-        && verdict.hasSounderMajority(Peers.fromJRaft(knownConfiguration().getPeers()))
+    boolean stalled =
+        verdict.stalled()
+            && verdict.hasSounderMajority(Peers.fromJRaft(knownConfiguration().getPeers()));
+    return (stalled || links.isPresent() && links.get().givesWay())
         && !TestFault.STALLED_LEADER_STAYS.active();
   }
 
   /** Sees to it that a leader is elected in time. Called now and then, by one thread. */
   void watchElections() {
+    links.ifPresent(SlowLinks::look);
     watchElections(knownLeader(), knownConfiguration().contains(getServerId()));
   }
 

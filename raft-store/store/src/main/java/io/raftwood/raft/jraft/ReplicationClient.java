@@ -112,6 +112,21 @@ final class ReplicationClient extends BoltRpcClient {
     return outgoing.containsKey(follower) && outgoing.get(follower).isBusy();
   }
 
+  /** Whether entries are in flight to {@code follower}. */
+  boolean awaitsReply(Endpoint follower) {
+    return outgoing.containsKey(follower) && outgoing.get(follower).awaitsReply();
+  }
+
+  /** Pings {@code follower} on the connection for its entries. Never waits. */
+  CompletableFuture<?> pingBehindEntries(Endpoint follower) {
+    return ((PeerClient) getRpcClient()).ping(bulk(follower).toString());
+  }
+
+  /** Discards the entries that are on their way to {@code follower}. Never waits. */
+  void dropEntries(Endpoint follower) {
+    ((PeerClient) getRpcClient()).reset(bulk(follower).toString());
+  }
+
   /** Runs {@code task} whenever JRaft has processed a follower's reply to an append. */
   void afterEntries(Runnable task) {
     afterEntries = task;
@@ -193,7 +208,7 @@ final class ReplicationClient extends BoltRpcClient {
       long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (silent.getAsBoolean()) {
-      throw new RemotingException("not sent: this node's disk has stalled");
+      throw new RemotingException("not sent: this replica gives way");
     }
     if (request instanceof AppendEntriesRequest append) {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);

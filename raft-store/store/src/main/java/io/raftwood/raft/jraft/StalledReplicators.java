@@ -31,6 +31,7 @@ final class StalledReplicators {
   private final String group;
   private final ReplicaNode node;
   private final Executor background;
+  private final Runnable nudge;
   private final Map<PeerId, Stand> stands = new HashMap<>();
   private long lookedNanos = System.nanoTime();
 
@@ -39,8 +40,10 @@ final class StalledReplicators {
 
   /**
    * @param background where replicators are renewed, which waits for the node's lock
+   * @param nudge appends a no-op entry, past the proposal queue
    */
-  StalledReplicators(String group, ReplicaNode node, Executor background) {
+  StalledReplicators(String group, ReplicaNode node, Executor background, Runnable nudge) {
+    this.nudge = nudge;
     this.group = group;
     this.node = node;
     this.background = background;
@@ -66,9 +69,18 @@ final class StalledReplicators {
         stands.remove(follower);
         // Also after its node has opened its port and before the replica there has started.
         LOG.info("{}: replication to {} has stalled; restarting it", group, follower);
-        background.execute(() -> node.renewReplicator(follower));
+        background.execute(() -> renew(follower));
       }
     }
+  }
+
+  /**
+   * The reply to the old replicator is lost, and the new one sends no entry that the follower has.
+   * Only the reply to a later entry commits those, and the proposal queue waits for them.
+   */
+  void renew(PeerId follower) {
+    node.renewReplicator(follower);
+    nudge.run();
   }
 
   private boolean stalled(PeerId follower, long lastIndex, long now) {

@@ -107,6 +107,19 @@ public final class ProposalQueue {
     return pending.future;
   }
 
+  /** Appends a no-op entry at once, whatever is in flight. Nobody learns its outcome. */
+  public void nudge() {
+    sink.append(
+        EntryCodec.encode(clock.stamp(), List.of(ReadTime.TICK)),
+        new EntrySink.Outcome() {
+          @Override
+          public void applied(List<Bytes> results, long index) {}
+
+          @Override
+          public void failed(ReplicationException failure) {}
+        });
+  }
+
   /** Commands waiting or in flight. */
   public int size() {
     return commands.get();

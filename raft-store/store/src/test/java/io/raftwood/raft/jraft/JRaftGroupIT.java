@@ -34,6 +34,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,6 +194,22 @@ class JRaftGroupIT {
       cluster.awaitLeader();
       assertThat(get(cluster, old, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("new");
       assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  /** In some rounds both followers have the entry, and their replies reach no replicator. */
+  @Test
+  void anEntryInFlightCommitsAlthoughItsReplicatorsAreRenewed() throws Exception {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+      int number = cluster.awaitLeader();
+      JRaftGroup leader = cluster.replica(number);
+      for (int round = 0; round < 100; round++) {
+        var write = leader.propose(ReplicaCalls.command("k", "v"), ReplicaCalls.deadline());
+        LockSupport.parkNanos(round * 10_000L);
+        leader.stalled().renew(Peers.toJRaft(cluster.peer((number + 1) % 3)));
+        leader.stalled().renew(Peers.toJRaft(cluster.peer((number + 2) % 3)));
+        assertThat(write.get().index()).isPositive();
+      }
     }
   }
 

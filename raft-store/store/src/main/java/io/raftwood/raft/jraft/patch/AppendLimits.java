@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft.patch;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -16,6 +17,9 @@ public final class AppendLimits extends RaftOptions {
 
   /** The slowest network rate that timeouts allow for. */
   private static final long BYTES_PER_MILLI = 1000;
+
+  /** Of all groups, which share the network. */
+  private static final AtomicLong ALL_BYTES = new AtomicLong();
 
   private final AtomicLong bytesInFlight = new AtomicLong();
 
@@ -49,11 +53,18 @@ public final class AppendLimits extends RaftOptions {
    *     flight
    */
   public long sending(long bytes) {
+    ALL_BYTES.addAndGet(bytes);
     return bytesInFlight.addAndGet(bytes) / BYTES_PER_MILLI;
   }
 
   /** Entries of so many bytes got their reply, or failed. */
   public void sent(long bytes) {
+    ALL_BYTES.addAndGet(-bytes);
     bytesInFlight.addAndGet(-bytes);
+  }
+
+  /** The time that the slowest network needs for this process' entries in flight. */
+  public static Duration allowance() {
+    return Duration.ofMillis(ALL_BYTES.get() / BYTES_PER_MILLI);
   }
 }

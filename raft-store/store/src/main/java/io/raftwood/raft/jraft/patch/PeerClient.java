@@ -2,10 +2,14 @@ package io.raftwood.raft.jraft.patch;
 
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionEventType;
+import com.alipay.remoting.InvokeCallback;
 import com.alipay.remoting.Url;
 import com.alipay.remoting.config.BoltClientOption;
 import com.alipay.remoting.exception.RemotingException;
 import com.alipay.remoting.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.tls.PeerRefusedException;
 import io.raftwood.peer.tls.PeerTls;
@@ -15,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +42,8 @@ import java.util.concurrent.TimeoutException;
 public final class PeerClient extends RpcClient {
   /** JRaft's own limit, too. */
   private static final int CONNECT_MILLIS = 1000;
+
+  private static final int PING_MILLIS = 600_000;
 
   private static final ExecutorService DIALERS =
       Executors.newCachedThreadPool(Daemons.named("raft-dial"));
@@ -111,6 +118,57 @@ public final class PeerClient extends RpcClient {
     return !secured || getConnectionManager().get(address) != null
         ? CompletableFuture.completedFuture(null)
         : dial(address).copy().orTimeout(millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Sends JRaft's ping if there is a connection to {@code address}, and fails otherwise. */
+  public CompletableFuture<?> ping(String address) {
+    CompletableFuture<Object> reply = new CompletableFuture<>();
+    InvokeCallback callback =
+        new InvokeCallback() {
+          @Override
+          public void onResponse(Object result) {
+            reply.complete(result);
+          }
+
+          @Override
+          public void onException(Throwable failure) {
+            reply.completeExceptionally(failure);
+          }
+
+          @Override
+          public Executor getExecutor() {
+            return Runnable::run;
+          }
+        };
+    Connection connection = getConnectionManager().get(address);
+    if (connection == null) {
+      return CompletableFuture.failedFuture(new RemotingException("not connected to " + address));
+    }
+    try {
+      invokeWithCallback(
+          connection, PingRequest.newBuilder().setSendTimestamp(0).build(), callback, PING_MILLIS);
+    } catch (RemotingException e) {
+      reply.completeExceptionally(e);
+    }
+    return reply;
+  }
+
+  /** Closes the connection to {@code address}, and discards what the kernel has not sent yet. */
+  public void reset(String address) {
+    Connection connection = getConnectionManager().get(address);
+    if (connection != null) {
+      Channel channel = connection.getChannel();
+      // Only this thread closes the socket, whose options cannot be set afterwards.
+      channel
+          .eventLoop()
+          .execute(
+              () -> {
+                if (channel.isOpen()) {
+                  channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                  var unused = channel.close();
+                }
+              });
+    }
   }
 
   /** Connects in the background, one attempt per address at a time. */

@@ -147,15 +147,23 @@ public final class SnapshotTaker {
     }
   }
 
-  /** Begins a snapshot that waits for no compaction; the waste that it finds is left for later. */
-  public void takeAtOnce(Cleanup workLimit, Closure done) {
+  /**
+   * Begins a snapshot that waits for no compaction; the waste that it finds is left for later.
+   *
+   * @param putOff asked after the flush whether to do without the snapshot
+   */
+  public void takeAtOnce(Cleanup workLimit, BooleanSupplier putOff, Closure done) {
     onFlushed(
         done,
         present -> {
           wasteful =
               workLimit.pays(present.uselessBytes(), present.figures().diskBytes())
                   || areRangesDue(present, workLimit);
-          snapshot(Cleanup.NONE, done);
+          if (putOff.getAsBoolean()) {
+            done.run(new Status(RaftError.EBUSY, "it is put off"));
+          } else {
+            snapshot(Cleanup.NONE, done);
+          }
         });
   }
 

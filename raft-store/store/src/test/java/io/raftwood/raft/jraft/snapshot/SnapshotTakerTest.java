@@ -96,7 +96,7 @@ class SnapshotTakerTest {
     SnapshotTaker taker = taker(() -> {});
     useless = 50 * MIB;
     taker.take(Cleanup.COMPLETE, this::replied);
-    taker.takeAtOnce(Cleanup.USUAL, this::replied);
+    taker.takeAtOnce(Cleanup.USUAL, () -> false, this::replied);
     assertThat(steps).containsExactly("snapshot");
 
     compactions.get(0).run();
@@ -130,10 +130,17 @@ class SnapshotTakerTest {
   void whileSnapshotsAreHeldOnlyOneThatIsAskedForIsTaken() {
     SnapshotTaker taker = taker(() -> {});
     taker.holdWhile(() -> true);
-    taker.takeAtOnce(Cleanup.USUAL, this::replied);
+    taker.takeAtOnce(Cleanup.USUAL, () -> false, this::replied);
     taker.take(Cleanup.COMPLETE, this::replied);
     taker.take(Cleanup.PROMPT, this::replied);
     assertThat(replies).containsExactly(RaftError.EBUSY, RaftError.EBUSY, RaftError.SUCCESS);
+  }
+
+  @Test
+  void aSnapshotThatIsPutOffTakesNoCheckpoint() {
+    taker(() -> {}).takeAtOnce(Cleanup.USUAL, () -> true, this::replied);
+    assertThat(replies).containsExactly(RaftError.EBUSY);
+    assertThat(steps).doesNotContain("snapshot");
   }
 
   @Test

@@ -1,0 +1,93 @@
+package io.raftwood.raft.jraft;
+
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.Utils;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.jraft.patch.AppendLimits;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a leader give way if its heartbeats reach a majority of the voters, but the network holds up
+ * its entries for them (decision 46). For the ticker, except {@link #givesWay}; never waits.
+ */
+final class SlowLinks {
+  private static final Logger LOG = LoggerFactory.getLogger(SlowLinks.class);
+  private static final Duration PROMPT_MIN = Duration.ofSeconds(1);
+
+  /** A longer gap between two looks is a pause of the process, for which no link is blamed. */
+  private static final Duration STEP_MAX = Duration.ofMillis(250);
+
+  /** If the others have elected nobody in so many election timeouts, they need this replica. */
+  private static final int SILENT_TIMEOUTS = 4;
+
+  private final ReplicaNode node;
+  private final ReplicationClient client;
+  private final Runnable gaveWay;
+  private final Duration electionTimeout;
+  private final Map<PeerId, LinkProbe> probes = new HashMap<>();
+  private long lookedNanos = System.nanoTime();
+  private Deadline silence = Deadline.after(Duration.ZERO);
+  private Deadline probation = Deadline.after(Duration.ZERO);
+  private volatile boolean silent;
+
+  SlowLinks(ReplicaNode node, ReplicationClient client, Runnable gaveWay) {
+    this.node = node;
+    this.client = client;
+    this.gaveWay = gaveWay;
+    electionTimeout = Duration.ofMillis(node.getOptions().getElectionTimeoutMs());
+  }
+
+  boolean givesWay() {
+    return silent;
+  }
+
+  void look() {
+    long now = System.nanoTime();
+    Duration elapsed = Duration.ofNanos(Math.min(now - lookedNanos, STEP_MAX.toNanos()));
+    lookedNanos = now;
+    PeerId self = node.getServerId();
+    if (silent) {
+      silent = !silence.passed() && node.knownLeader().filter(one -> !one.equals(self)).isEmpty();
+    }
+    // If every node's links are slow, elections help nobody: they must be rare.
+    if (!node.isLeader(false) || !probation.passed()) {
+      probes.clear();
+      return;
+    }
+    List<PeerId> voters = node.knownConfiguration().getPeers();
+    probes.keySet().retainAll(voters);
+    List<PeerId> slow =
+        voters.stream().filter(voter -> !voter.equals(self) && isSlow(voter, elapsed)).toList();
+    if (2 * slow.size() > voters.size()) {
+      LOG.warn(
+          "{}: SLOW LINK: the network holds up the entries for {}; giving way",
+          node.getGroupId(),
+          slow);
+      silence = Deadline.after(electionTimeout.multipliedBy(SILENT_TIMEOUTS));
+      probation = Deadline.after(JRaftRuntime.LINK_PROBATION);
+      silent = true;
+      // Each append that still trickled in would put off the follower's election.
+      slow.forEach(voter -> client.dropEntries(voter.getEndpoint()));
+      gaveWay.run();
+    }
+  }
+
+  private boolean isSlow(PeerId voter, Duration elapsed) {
+    Duration prompt = Collections.max(List.of(PROMPT_MIN, electionTimeout.dividedBy(2)));
+    LinkProbe probe =
+        probes.computeIfAbsent(
+            voter, one -> new LinkProbe(prompt, () -> client.pingBehindEntries(one.getEndpoint())));
+    long unheardMillis = Utils.monotonicMs() - client.replicators().getLastRpcSendTimestamp(voter);
+    if (unheardMillis > prompt.multipliedBy(2).toMillis()) {
+      probe.reset();
+      return false;
+    }
+    return probe.isSlow(elapsed, client.awaitsReply(voter.getEndpoint()), AppendLimits.allowance());
+  }
+}
