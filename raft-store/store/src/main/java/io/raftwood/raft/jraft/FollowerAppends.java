@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.raftwood.raft.jraft.patch.AppendLimits;
+import io.raftwood.raft.jraft.patch.IncomingEntries;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,6 +17,7 @@ final class FollowerAppends {
   private final OutgoingEntries queue;
   private final AppendPacer pacer;
   private final AtomicInteger inFlight = new AtomicInteger();
+  private final AtomicInteger largeInFlight = new AtomicInteger();
 
   /** The follower's connection for entries. */
   interface Link {
@@ -52,6 +54,11 @@ final class FollowerAppends {
     return inFlight.get() > 0;
   }
 
+  /** Whether one of those is so large that the follower needs working memory for it. */
+  boolean awaitsMemory() {
+    return largeInFlight.get() > 0;
+  }
+
   private void enqueue(AppendEntriesRequest request, InvokeCallback callback) {
     Append append = new Append(request.getData().size(), callback);
     if (link.isConnected()) {
@@ -85,9 +92,12 @@ final class FollowerAppends {
     public void send(AppendEntriesRequest request, Runnable over) {
       long bytes = request.getData().size();
       long extraMillis = limits.sending(bytes - queuedBytes);
+      int large = bytes > IncomingEntries.FREE_BYTES ? 1 : 0;
+      largeInFlight.addAndGet(large);
       inFlight.incrementAndGet();
       whenOver.set(
           () -> {
+            largeInFlight.addAndGet(-large);
             inFlight.decrementAndGet();
             limits.sent(bytes);
             over.run();

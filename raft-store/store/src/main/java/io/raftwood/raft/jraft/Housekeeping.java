@@ -6,7 +6,6 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
-import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.apply.ReplicaState;
@@ -50,7 +49,6 @@ final class Housekeeping {
   private final SnapshotTaker snapshots;
   private final LogRetention retention;
   private final PurgePacer pacer;
-  private final DiskWatch disk;
   private final Housekeepers keepers;
   private boolean begun;
   private boolean postponed;
@@ -68,9 +66,7 @@ final class Housekeeping {
       ReplicaRole role,
       ReplicaSnapshots snapshots,
       ContainedExceptions contained,
-      PurgePacer pacer,
-      DiskWatch disk) {
-    this.disk = disk;
+      PurgePacer pacer) {
     this.pacer = pacer;
     this.spec = spec;
     this.settings = settings;
@@ -123,7 +119,7 @@ final class Housekeeping {
     }
     postponed = snapshots.isHeld() || !retention.isIdle() && retention.postponesSnapshots();
     if (!postponed) {
-      group.snapshots().reclaims().run(sparesDisk(), group::freeSpace);
+      group.snapshots().reclaims().run(sparesDisk(group), group::freeSpace);
       if (tookSnapshot(group, now, flushDue)) {
         return;
       }
@@ -149,23 +145,24 @@ final class Housekeeping {
       snapshotNanos = now;
       flushNanos = now;
       long bytes = role.bytesSinceSnapshot().getAndSet(0);
-      boolean canWait = bytes < settings.snapshotLogBytes();
-      snapshots.takeAtOnce(workLimit(), () -> canWait && putsOff(bytes), this::logFailure);
+      boolean canWait =
+          bytes < settings.snapshotLogBytes() && !wantsCompaction(group.firstLogIndex());
+      snapshots.takeAtOnce(workLimit(), () -> canWait && putsOff(group, bytes), this::logFailure);
       return true;
     }
     return false;
   }
 
   /** If a snapshot is put off, its {@code bytes} of log count towards the next one. */
-  private boolean putsOff(long bytes) {
-    boolean spares = sparesDisk();
+  private boolean putsOff(JRaftGroup group, long bytes) {
+    boolean spares = sparesDisk(group);
     role.bytesSinceSnapshot().addAndGet(spares ? bytes : 0);
     return spares;
   }
 
   /** Apply waits for a snapshot's checkpoint, so a slow disk gets only those that cannot wait. */
-  private boolean sparesDisk() {
-    return disk.isSlow() && !scarce();
+  private boolean sparesDisk(JRaftGroup group) {
+    return group.node().hasSlowDisk() && !scarce();
   }
 
   private boolean scarce() {

@@ -72,7 +72,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final Housekeeping housekeeping;
   private final SplitHousekeeping splits;
   private final ReplicaSnapshots snapshots;
-  private final StalledReplicators stalled;
+  final StalledReplicators stalled;
   private final JRaftNodeHandle handle;
   private final ScheduledFuture<?> ticking;
 
@@ -141,12 +141,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
     snapshots = startSnapshots(runtime, settings);
     PurgePacer pacer = new PurgePacer(proposals, state::level, state::purgeable, alarm);
-    housekeeping =
-        new Housekeeping(spec, settings, state, role, snapshots, contained, pacer, runtime.disk());
+    housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
-    stalled =
-        new StalledReplicators(spec.group(), handle.node(), runtime.background(), proposals::nudge);
+    stalled = new StalledReplicators(spec.group(), node(), runtime.background(), proposals::nudge);
     ticking =
         runtime
             .ticker()
@@ -284,10 +282,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     if (!ticking.isCancelled()) {
       splits.run(this);
     }
-  }
-
-  StalledReplicators stalled() {
-    return stalled;
   }
 
   private void tick() {

@@ -43,19 +43,13 @@ final class LinkProbe {
     sincePing = sincePing.plus(elapsed);
     if (waiting) {
       held = held.plus(elapsed);
-      allowance = needed.compareTo(allowance) > 0 ? needed : allowance;
     } else if (busy && sincePing.compareTo(prompt) >= 0) {
       ping = pings.get();
       waiting = true;
       sincePing = Duration.ZERO;
-      allowance = needed;
+      allowance = held.isZero() ? Duration.ZERO : allowance;
     }
+    allowance = needed.compareTo(allowance) > 0 ? needed : allowance;
     return held.compareTo(prompt.multipliedBy(PATIENCE).plus(allowance)) > 0;
-  }
-
-  /** Forgets what it has seen: a follower that does not respond at all says nothing of the link. */
-  void reset() {
-    waiting = false;
-    held = Duration.ZERO;
   }
 }

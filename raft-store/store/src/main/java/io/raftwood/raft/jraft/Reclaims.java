@@ -44,10 +44,7 @@ final class Reclaims {
     }
     long shortages = spec.tablets().shortages();
     boolean goesOn = taker.isUnfinished() && !step.isCompletedExceptionally();
-    if (!wasteWaits
-        && taker.isWasteful()
-        && !tablet.get().awaitsSpace()
-        && (goesOn || pause.passed())) {
+    if (isWanted(wasteWaits) && !tablet.get().awaitsSpace() && (goesOn || pause.passed())) {
       step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
     } else if (requested || (shortages != shortagesSeen && pause.passed())) {
       // The space that any tablet waits for may be in files that only this snapshot keeps.
@@ -58,6 +55,11 @@ final class Reclaims {
     requested = false;
     shortagesSeen = shortages;
     pause = Deadline.after(PAUSE);
+  }
+
+  /** A reclaim that has begun goes on: a split may wait for its end. */
+  private boolean isWanted(boolean wasteWaits) {
+    return wasteWaits ? taker.isUnfinished() : taker.isWasteful();
   }
 
   /** Has the next step be taken for its snapshot alone. Thread-safe. */

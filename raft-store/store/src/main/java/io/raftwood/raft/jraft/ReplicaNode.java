@@ -83,6 +83,10 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return leader;
   }
 
+  boolean hasSlowDisk() {
+    return disk.isSlow();
+  }
+
   boolean isStalled() {
     return disk.verdict().stalled();
   }

@@ -117,14 +117,20 @@ final class ReplicationClient extends BoltRpcClient {
     return outgoing.containsKey(follower) && outgoing.get(follower).awaitsReply();
   }
 
+  /** Whether some of them are so large that {@code follower} may wait for memory to read them. */
+  boolean awaitsMemory(Endpoint follower) {
+    return outgoing.containsKey(follower) && outgoing.get(follower).awaitsMemory();
+  }
+
   /** Pings {@code follower} on the connection for its entries. Never waits. */
   CompletableFuture<?> pingBehindEntries(Endpoint follower) {
     return ((PeerClient) getRpcClient()).ping(bulk(follower).toString());
   }
 
-  /** Discards the entries that are on their way to {@code follower}. Never waits. */
+  /** Discards the entries and heartbeats that are on their way to {@code follower}. Never waits. */
   void dropEntries(Endpoint follower) {
     ((PeerClient) getRpcClient()).reset(bulk(follower).toString());
+    ((PeerClient) getRpcClient()).reset(follower.toString());
   }
 
   /** Runs {@code task} whenever JRaft has processed a follower's reply to an append. */

@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.Utils;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.patch.AppendLimits;
@@ -25,6 +26,9 @@ final class SlowLinks {
 
   /** If the others have elected nobody in so many election timeouts, they need this replica. */
   private static final int SILENT_TIMEOUTS = 4;
+
+  /** A follower reads nothing behind a large append until it has memory for it. */
+  private static final Duration MEMORY_WAIT = Duration.ofSeconds(10);
 
   private final ReplicaNode node;
   private final ReplicationClient client;
@@ -83,11 +87,12 @@ final class SlowLinks {
     LinkProbe probe =
         probes.computeIfAbsent(
             voter, one -> new LinkProbe(prompt, () -> client.pingBehindEntries(one.getEndpoint())));
+    Endpoint follower = voter.getEndpoint();
+    Duration needed =
+        AppendLimits.allowance().plus(client.awaitsMemory(follower) ? MEMORY_WAIT : Duration.ZERO);
     long unheardMillis = Utils.monotonicMs() - client.replicators().getLastRpcSendTimestamp(voter);
-    if (unheardMillis > prompt.multipliedBy(2).toMillis()) {
-      probe.reset();
-      return false;
-    }
-    return probe.isSlow(elapsed, client.awaitsReply(voter.getEndpoint()), AppendLimits.allowance());
+    // A follower that is down cannot succeed this leader.
+    return probe.isSlow(elapsed, client.awaitsReply(follower), needed)
+        && unheardMillis < electionTimeout.multipliedBy(SILENT_TIMEOUTS).toMillis();
   }
 }

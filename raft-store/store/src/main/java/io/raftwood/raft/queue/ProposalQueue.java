@@ -107,10 +107,13 @@ public final class ProposalQueue {
     return pending.future;
   }
 
-  /** Appends a no-op entry at once, whatever is in flight. Nobody learns its outcome. */
+  /**
+   * Appends a no-op entry at once, whatever is in flight. Nobody learns its outcome. It has no
+   * stamp, since it may come before a new leader's time step.
+   */
   public void nudge() {
     sink.append(
-        EntryCodec.encode(clock.stamp(), List.of(ReadTime.TICK)),
+        EntryCodec.encode(0, List.of(ReadTime.TICK)),
         new EntrySink.Outcome() {
           @Override
           public void applied(List<Bytes> results, long index) {}

@@ -206,8 +206,8 @@ class JRaftGroupIT {
       for (int round = 0; round < 100; round++) {
         var write = leader.propose(ReplicaCalls.command("k", "v"), ReplicaCalls.deadline());
         LockSupport.parkNanos(round * 10_000L);
-        leader.stalled().renew(Peers.toJRaft(cluster.peer((number + 1) % 3)));
-        leader.stalled().renew(Peers.toJRaft(cluster.peer((number + 2) % 3)));
+        leader.stalled.renew(Peers.toJRaft(cluster.peer((number + 1) % 3)));
+        leader.stalled.renew(Peers.toJRaft(cluster.peer((number + 2) % 3)));
         assertThat(write.get().index()).isPositive();
       }
     }

@@ -62,11 +62,14 @@ class LinkProbeTest {
   }
 
   @Test
-  void theTimeForWhichTheFollowerWasSilentDoesNotCount() {
-    roundTrip = Integer.MAX_VALUE;
-    assertThat(isSlowWithin(35)).isFalse();
-    probe.reset();
-    assertThat(isSlowWithin(30)).isFalse();
+  void oneLatePingBehindALargeEntryIsNotEnough() {
+    roundTrip = 95;
+    needed = Duration.ofSeconds(8);
+    assertThat(isSlowWithin(100)).isFalse();
+    needed = Duration.ZERO;
+    assertThat(isSlowWithin(6)).isFalse();
+    roundTrip = 1;
+    assertThat(isSlowWithin(100)).isFalse();
   }
 
   private CompletableFuture<?> ping() {

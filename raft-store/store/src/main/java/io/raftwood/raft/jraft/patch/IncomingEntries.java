@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
  * working memory for the copies that Bolt and JRaft make of it. They are garbage once the reply is
  * sent. One for each connection, used by its network thread.
  */
-final class IncomingEntries {
+public final class IncomingEntries {
   /** A full entry of small commands never waits. */
-  private static final long FREE_BYTES = ProposalSettings.ENTRY_BYTES + (16 << 10);
+  public static final long FREE_BYTES = ProposalSettings.ENTRY_BYTES + (16 << 10);
 
   /** Bolt's content, the parsed request, the log entry, and its encoding. */
   private static final int COPIES = 4;
