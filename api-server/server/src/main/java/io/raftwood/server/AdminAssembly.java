@@ -77,7 +77,7 @@ record AdminAssembly(
                 node.cluster,
                 node.replicas,
                 self,
-                node.disk,
+                node.disks.space(),
                 node.cache::expected,
                 archives::alarm),
             membership.meta(),
@@ -100,7 +100,7 @@ record AdminAssembly(
     new DurationMetrics(replicas).register(registry);
     new StorageMetrics(node.tablets.disk()).register(registry);
     new ReadPoolMetrics(node.tablets.disk()).register(registry);
-    DiskMetrics.register(node.disk, node.runtime.disk(), replicas, registry);
+    DiskMetrics.register(node.disks.space(), node.runtime.disk(), replicas, registry);
     CounterWithCallback.builder()
         .name("raftwood_raft_slow_links_total")
         .help("Times that a leader on this node gave way because the network held up its entries.")
@@ -130,7 +130,7 @@ record AdminAssembly(
             router,
             node.levels::level,
             guard,
-            node.disk::spareBytes,
+            node.disks.space()::spareBytes,
             node.longQueries,
             node.registry);
     return new NodeAdmin.Operations(

@@ -88,7 +88,7 @@ final class NodeRedis {
             config.node().name(),
             name -> node.board.report(name, StatusBoard.FRESH).isPresent(),
             config.node().dataDir(),
-            node.disk::spareBytes));
+            node.disks.space()::spareBytes));
     http.serveRedis(new RedisGateway(endpoint));
   }
 

@@ -22,6 +22,7 @@ import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.cache.CacheMembership;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
+import io.raftwood.server.disk.DiskGuards;
 import io.raftwood.server.disk.DiskProbe;
 import io.raftwood.server.disk.StallGuard;
 import io.raftwood.server.member.NodeLevels;
@@ -67,9 +68,7 @@ final class NodeReplication implements AutoCloseable {
   final JRaftRuntime runtime;
   final NodeSubscriptions subscriptions;
   final GroupMachines machines;
-  final DiskGuard disk;
-  private final DiskProbe probe;
-  private final StallGuard stalls;
+  final DiskGuards disks;
   final ReplicaHost replicas;
   final VoterLag lag;
   final NodeMembership membership;
@@ -98,12 +97,14 @@ final class NodeReplication implements AutoCloseable {
         new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
             .counting(cluster.crossings(), this::leads);
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
-    disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
-    probe = new DiskProbe(directory.resolve(ServerNode.TABLETS), runtime.disk());
+    var disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
+    var probe = new DiskProbe(directory.resolve(ServerNode.TABLETS), runtime.disk());
     var peers =
         new StallGuard.Peers(
             self, cluster::nodes, board, runtime.transport(), runtime.slowLinks()::get);
-    stalls = new StallGuard(runtime.disk(), tablets.disk(), config.raft().electionTimeout(), peers);
+    var stalls =
+        new StallGuard(runtime.disk(), tablets.disk(), config.raft().electionTimeout(), peers);
+    disks = new DiskGuards(disk, probe, stalls);
     replicas =
         new ReplicaHost(
             runtime,
@@ -142,12 +143,6 @@ final class NodeReplication implements AutoCloseable {
       runtime.serveCli(membership.peerChanges());
     }
     cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
-  }
-
-  void watchDisk() {
-    disk.start();
-    probe.start();
-    stalls.start();
   }
 
   /** Routes this node's requests, and serves those that other nodes forward. */
@@ -193,9 +188,7 @@ final class NodeReplication implements AutoCloseable {
   /** Ends the background tasks, which would otherwise start replicas again. */
   void stopTasks() {
     membership.close();
-    disk.close();
-    probe.close();
-    stalls.close();
+    disks.close();
     cache.close();
   }
 

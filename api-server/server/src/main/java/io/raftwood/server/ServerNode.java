@@ -110,7 +110,7 @@ public final class ServerNode implements AutoCloseable {
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
     Replays replays = new Replays(node.replicas, node.tablets, backups, NodeBackups::whole);
-    archives = new NodeHistory(config, node.replicas, replays, node.disk::space);
+    archives = new NodeHistory(config, node.replicas, replays, node.disks.space()::space);
     NodeAdmin admin =
         assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms, archives);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));
@@ -158,9 +158,9 @@ public final class ServerNode implements AutoCloseable {
 
   /** Opens the ports and joins the cluster. The future completes when that has ended. */
   CompletableFuture<JoinOutcome> start() {
-    node.watchDisk();
+    node.disks.start();
     archives.start(node.registry);
-    node.tablets.keepCompactionsWithin(node.disk::compactionBytes);
+    node.tablets.keepCompactionsWithin(node.disks.space()::compactionBytes);
     try {
       node.runtime.start();
       http.start();

@@ -5,6 +5,7 @@ import com.alipay.remoting.exception.RemotingException;
 import com.alipay.remoting.rpc.exception.InvokeTimeoutException;
 import io.netty.util.concurrent.BlockingOperationException;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -16,11 +17,14 @@ import io.raftwood.raft.jraft.patch.PeerProtocol;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The transport between nodes, over Bolt connections, one per peer. Dialing, which blocks, happens
@@ -28,6 +32,8 @@ import java.util.concurrent.RejectedExecutionException;
  * #REDIAL_NANOS}, so that a dead node costs its callers nothing.
  */
 public final class BoltTransport implements PeerTransport {
+  private static final int DIAL_THREADS = 2;
+  private static final int DIAL_QUEUE = 1024;
   private static final long REDIAL_NANOS = 200_000_000L;
 
   /** However long a call may take, a dead host does not hold a dialing thread for longer. */
@@ -36,15 +42,20 @@ public final class BoltTransport implements PeerTransport {
   private final NodeAddress self;
   private final PeerServices services;
   private final PeerClient client = new PeerClient();
-  private final ExecutorService dialer;
+  private final ExecutorService dialer =
+      new ThreadPoolExecutor(
+          DIAL_THREADS,
+          DIAL_THREADS,
+          1,
+          TimeUnit.MINUTES,
+          new ArrayBlockingQueue<>(DIAL_QUEUE),
+          Daemons.named("peer-dial"));
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
 
   /** Calls to {@code self} are served by {@code services} without the network. */
-  public BoltTransport(
-      NodeAddress self, PeerServices services, ExecutorService dialer, Optional<PeerTls> tls) {
+  public BoltTransport(NodeAddress self, PeerServices services, Optional<PeerTls> tls) {
     this.self = self;
     this.services = services;
-    this.dialer = dialer;
     tls.ifPresent(client::secure);
   }
 
@@ -54,6 +65,7 @@ public final class BoltTransport implements PeerTransport {
 
   public void stop() {
     client.shutdown();
+    dialer.shutdownNow();
   }
 
   @Override

@@ -31,12 +31,10 @@ import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.time.WallClocks;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,8 +51,6 @@ public final class JRaftRuntime implements AutoCloseable {
   public static final Duration LINK_PROBATION = Duration.ofMinutes(5);
 
   private static final int RAFT_RPC_THREADS = 4;
-  private static final int DIAL_THREADS = 2;
-  private static final int DIAL_QUEUE = 1024;
 
   // Bolt keeps serializers in statics, for the process, and JRaft its settings.
   static {
@@ -74,7 +70,6 @@ public final class JRaftRuntime implements AutoCloseable {
   private final AppendThreads appendThreads = new AppendThreads();
   private final BoltRpcServer server;
   private final BoltTransport transport;
-  private final ExecutorService dialer = dialer();
   private final FileThreads files = new FileThreads();
   private final ScheduledExecutorService ticker = newTicker();
   private final Executor raftExecutor;
@@ -84,7 +79,6 @@ public final class JRaftRuntime implements AutoCloseable {
   private final AtomicLong slowLinks = new AtomicLong();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile boolean cli;
-  private volatile boolean closing;
 
   /** Prepares the port at {@code address}, which must name one interface, not all. */
   public JRaftRuntime(NodeAddress address) {
@@ -97,7 +91,7 @@ public final class JRaftRuntime implements AutoCloseable {
     this.tls = tls;
     raftExecutor = JRaftUtils.createExecutor("raft-rpc-", RAFT_RPC_THREADS);
     server = newServer(address);
-    transport = new BoltTransport(address, services, dialer, tls);
+    transport = new BoltTransport(address, services, tls);
     services.register(PeerMessageKind.TRANSFER_ANNOUNCEMENT, TransferAnnouncement.service(guard));
     services.register(PeerMessageKind.WALL_CLOCK, WallClocks.service(System::currentTimeMillis));
   }
@@ -131,7 +125,7 @@ public final class JRaftRuntime implements AutoCloseable {
    * it has closed its connections, and those would stay open but never be served.
    */
   private void connected(String remote, Connection connection) {
-    if (closing) {
+    if (ticker.isShutdown()) {
       connection.close();
     }
   }
@@ -250,13 +244,11 @@ public final class JRaftRuntime implements AutoCloseable {
   @Override
   public void close() {
     ticker.shutdownNow();
-    closing = true;
     if (started.compareAndSet(true, false)) {
       NodeManager.getInstance().removeAddress(endpoint());
       server.shutdown();
       transport.stop();
     }
-    dialer.shutdownNow();
     snapshots.close();
     if (raftExecutor instanceof ExecutorService) {
       ((ExecutorService) raftExecutor).shutdown();
@@ -269,15 +261,5 @@ public final class JRaftRuntime implements AutoCloseable {
         new ScheduledThreadPoolExecutor(1, Daemons.named("raft-ticker"));
     ticker.setRemoveOnCancelPolicy(true);
     return ticker;
-  }
-
-  private static ExecutorService dialer() {
-    return new ThreadPoolExecutor(
-        DIAL_THREADS,
-        DIAL_THREADS,
-        1,
-        TimeUnit.MINUTES,
-        new ArrayBlockingQueue<>(DIAL_QUEUE),
-        Daemons.named("peer-dial"));
   }
 }
