@@ -52,4 +52,13 @@ final class LinkProbe {
     allowance = needed.compareTo(allowance) > 0 ? needed : allowance;
     return held.compareTo(prompt.multipliedBy(PATIENCE).plus(allowance)) > 0;
   }
+
+  /**
+   * Whether a heartbeat has got through since the pings are late. If not, it is a partition.
+   *
+   * @param unheard the age of the newest request to which the follower has replied
+   */
+  boolean isOvertaken(Duration unheard) {
+    return unheard.plus(prompt.dividedBy(2)).compareTo(held) < 0;
+  }
 }

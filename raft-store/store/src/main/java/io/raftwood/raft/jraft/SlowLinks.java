@@ -90,9 +90,12 @@ final class SlowLinks {
     Endpoint follower = voter.getEndpoint();
     Duration needed =
         AppendLimits.allowance().plus(client.awaitsMemory(follower) ? MEMORY_WAIT : Duration.ZERO);
-    long unheardMillis = Utils.monotonicMs() - client.replicators().getLastRpcSendTimestamp(voter);
+    Duration unheard =
+        Duration.ofMillis(
+            Utils.monotonicMs() - client.replicators().getLastRpcSendTimestamp(voter));
     // A follower that is down cannot succeed this leader.
     return probe.isSlow(elapsed, client.awaitsReply(follower), needed)
-        && unheardMillis < electionTimeout.multipliedBy(SILENT_TIMEOUTS).toMillis();
+        && probe.isOvertaken(unheard)
+        && unheard.compareTo(electionTimeout.multipliedBy(SILENT_TIMEOUTS)) < 0;
   }
 }

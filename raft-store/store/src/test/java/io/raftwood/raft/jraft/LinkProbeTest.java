@@ -37,9 +37,11 @@ class LinkProbeTest {
   }
 
   @Test
-  void soIsOneThatDeliversNothing() {
+  void aLinkThatDeliversNoHeartbeatEitherIsPartitioned() {
     roundTrip = Integer.MAX_VALUE;
     assertThat(isSlowWithin(41)).isTrue();
+    assertThat(probe.isOvertaken(TICK.multipliedBy(20))).isTrue();
+    assertThat(probe.isOvertaken(TICK.multipliedBy(30))).isFalse();
   }
 
   @Test
