@@ -46,6 +46,7 @@ final class FakeAdmin implements ClusterAdmin {
   private final ClusterTop top = new FakeTop();
   private final FakeControls controls = new FakeControls();
   private volatile boolean ready = true;
+  private volatile PeerId voter = new PeerId("127.0.0.1", 9081, 0);
   private volatile boolean joined = true;
   private volatile boolean checks = true;
   private volatile CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
@@ -96,6 +97,11 @@ final class FakeAdmin implements ClusterAdmin {
   /** From now on the nodes' HTTP ports are those behind {@code port}. */
   void hosts(int port) {
     meta.hosts(port);
+  }
+
+  /** From now on its replica votes where the cluster map has this node. */
+  void votes() {
+    voter = meta.map().peerOf("data-0", "n1").orElseThrow();
   }
 
   void alarm(String name, String detail) {
@@ -254,7 +260,7 @@ final class FakeAdmin implements ClusterAdmin {
     return formerLeader ? List.of(present, former) : List.of(present);
   }
 
-  private static ReplicaStatus leader(String node, long term) {
+  private ReplicaStatus leader(String node, long term) {
     return new ReplicaStatus(
         "data-0",
         ReplicaStatus.Role.LEADER,
@@ -265,7 +271,7 @@ final class FakeAdmin implements ClusterAdmin {
         10,
         9,
         0,
-        List.of(new PeerId("127.0.0.1", 9081, 0)),
+        List.of(voter),
         List.of());
   }
 

@@ -65,6 +65,7 @@ public final class RunningEndpoint implements AutoCloseable {
   /** From now on the cluster map says that it is n2. */
   public void becomeSecondNode() {
     server.admin.hosts(server.port() - 2);
+    server.admin.votes();
   }
 
   /** From now on every request fails with {@code exception}. */
