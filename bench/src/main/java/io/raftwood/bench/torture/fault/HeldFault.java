@@ -13,8 +13,10 @@ import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /** One injection of a {@link LastingFault}. For one thread. */
 public final class HeldFault {
@@ -135,9 +137,16 @@ public final class HeldFault {
     }
   }
 
+  /** Also if it is just taking one over: the sound nodes then lead that no longer. */
   private boolean leadsAnyGroup() throws IOException {
-    return cluster.replicas(node).stream()
-        .anyMatch(replica -> replica.leads() && replica.node().equals(cluster.name(node)));
+    Set<String> others = new HashSet<>();
+    cluster.placements().groups(LastingFault.after(node)).forEach(one -> others.add(one.group()));
+    for (int sound : fault.sound(leader)) {
+      cluster.replicas(sound).stream()
+          .filter(replica -> replica.leads() && replica.node().equals(cluster.name(sound)))
+          .forEach(replica -> others.remove(replica.group()));
+    }
+    return !others.isEmpty();
   }
 
   private void network() throws IOException {
