@@ -30,6 +30,7 @@ public final class LeaderPreference {
 
   private final LongSupplier nanoClock;
   private final Map<String, Watch> watches = new HashMap<>();
+  private final Map<String, PeerId> formerLeaders = new HashMap<>();
 
   /** Measures time with {@code nanoClock}, monotonic nanoseconds. */
   public LeaderPreference(LongSupplier nanoClock) {
@@ -76,7 +77,14 @@ public final class LeaderPreference {
       return Optional.empty();
     }
     PeerId preferred = preferred(wanted, seen);
-    boolean slower = seen.warming().contains(preferred) && !seen.warming().contains(seen.leader());
+    if (seen.leader().equals(preferred)) {
+      formerLeaders.put(group, preferred);
+    }
+    // One that has given way says that it warms up, too. Its successor may have done so earlier.
+    boolean slower =
+        seen.warming().contains(preferred)
+            && (!seen.warming().contains(seen.leader())
+                || !seen.leader().equals(preferred) && preferred.equals(formerLeaders.get(group)));
     boolean ready = wanted.sameAs(seen.actual()) && seen.caughtUp(preferred, LAG) && !slower;
     Sight sight = new Sight(seen.leader(), preferred, ready);
     return Optional.of(watches.compute(group, (name, before) -> after(before, sight)));

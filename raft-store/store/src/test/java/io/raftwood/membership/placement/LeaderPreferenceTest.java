@@ -73,6 +73,16 @@ class LeaderPreferenceTest {
   }
 
   @Test
+  void aFirstVoterThatHasGivenWayIsNotAskedAlthoughItsSuccessorDidSoToo() {
+    assertThat(secondsUntilTransfer(seen(WANTED, ONE, 5000), 2)).isEqualTo(-1);
+    GroupObservation both =
+        new GroupObservation(
+            WANTED, TWO, 5000, TWO_LEADS.appliedIndexes(), Set.of(), Set.of(ONE, TWO));
+    assertThat(secondsUntilTransfer(both, 100)).isEqualTo(-1);
+    assertThat(secondsUntilTransfer(TWO_LEADS, 20)).isEqualTo(5);
+  }
+
+  @Test
   void nothingMovesWhileTheConfigurationIsNotAsWanted() {
     GroupPlacement less = new GroupPlacement(List.of(ONE, TWO), List.of());
     assertThat(secondsUntilTransfer(seen(less, TWO, 5000), 100)).isEqualTo(-1);
