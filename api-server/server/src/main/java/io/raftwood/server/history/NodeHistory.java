@@ -54,6 +54,7 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(Daemons.named("history-keeper"));
   private final Map<String, Deadline> nextSnapshot = new HashMap<>();
   private Deadline nextRound = Deadline.after(Duration.ZERO);
+  private long dueBelowBytes;
   private boolean failing;
   private volatile Map<String, List<RecoveryWindow>> lastWindows = Map.of();
 
@@ -85,7 +86,8 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
         budget.suspend(histories().values());
       } else {
         requestBases();
-        if (!nextRound.passed()) {
+        // On a small disk, writers can use up the ample space during the pause.
+        if (!nextRound.passed() && ampleBytes.getAsLong() >= dueBelowBytes) {
           return;
         }
         round();
@@ -111,6 +113,7 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
     } else {
       budget.enforce(histories().values(), ampleBytes);
     }
+    dueBelowBytes = ampleBytes.getAsLong() / 8 * 7;
     nextRound =
         Deadline.after(
             Duration.ofNanos(
