@@ -23,8 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The transport between nodes, over Bolt connections, one per peer. Dialing, which blocks, happens
@@ -43,13 +41,7 @@ public final class BoltTransport implements PeerTransport {
   private final PeerServices services;
   private final PeerClient client = new PeerClient();
   private final ExecutorService dialer =
-      new ThreadPoolExecutor(
-          DIAL_THREADS,
-          DIAL_THREADS,
-          1,
-          TimeUnit.MINUTES,
-          new ArrayBlockingQueue<>(DIAL_QUEUE),
-          Daemons.named("peer-dial"));
+      Daemons.pool("peer-dial", DIAL_THREADS, new ArrayBlockingQueue<>(DIAL_QUEUE));
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
 
   /** Calls to {@code self} are served by {@code services} without the network. */

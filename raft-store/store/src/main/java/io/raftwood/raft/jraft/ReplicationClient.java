@@ -128,7 +128,7 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** Discards the entries and heartbeats that are on their way to {@code follower}. Never waits. */
-  void dropEntries(Endpoint follower) {
+  void resetConnections(Endpoint follower) {
     ((PeerClient) getRpcClient()).reset(bulk(follower).toString());
     ((PeerClient) getRpcClient()).reset(follower.toString());
   }

@@ -34,6 +34,7 @@ final class SlowLinks {
   private final ReplicationClient client;
   private final Runnable gaveWay;
   private final Duration electionTimeout;
+  private final Duration prompt;
   private final Map<PeerId, LinkProbe> probes = new HashMap<>();
   private long lookedNanos = System.nanoTime();
   private Deadline silence = Deadline.after(Duration.ZERO);
@@ -45,6 +46,7 @@ final class SlowLinks {
     this.client = client;
     this.gaveWay = gaveWay;
     electionTimeout = Duration.ofMillis(node.getOptions().getElectionTimeoutMs());
+    prompt = Collections.max(List.of(PROMPT_MIN, electionTimeout.dividedBy(2)));
   }
 
   boolean givesWay() {
@@ -77,13 +79,12 @@ final class SlowLinks {
       probation = Deadline.after(JRaftRuntime.LINK_PROBATION);
       silent = true;
       // Each append that still trickled in would put off the follower's election.
-      slow.forEach(voter -> client.dropEntries(voter.getEndpoint()));
+      slow.forEach(voter -> client.resetConnections(voter.getEndpoint()));
       gaveWay.run();
     }
   }
 
   private boolean isSlow(PeerId voter, Duration elapsed) {
-    Duration prompt = Collections.max(List.of(PROMPT_MIN, electionTimeout.dividedBy(2)));
     LinkProbe probe =
         probes.computeIfAbsent(
             voter, one -> new LinkProbe(prompt, () -> client.pingBehindEntries(one.getEndpoint())));
