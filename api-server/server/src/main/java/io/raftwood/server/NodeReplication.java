@@ -4,6 +4,8 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.membership.control.ControlLoops;
+import io.raftwood.membership.control.RuleDriver;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.placement.GuardClient;
@@ -28,7 +30,6 @@ import io.raftwood.server.disk.StallGuard;
 import io.raftwood.server.member.NodeLevels;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.NodeSubscriptions;
-import io.raftwood.server.member.RuleDriver;
 import io.raftwood.server.member.SnapshotEntries;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.NodeExits;
@@ -124,7 +125,11 @@ final class NodeReplication implements AutoCloseable {
         new VoterLag(
             cluster, board, System::nanoTime, ConfigTranslation.lagBounds(config.hustdb()));
     var wishes =
-        new NodeMembership.Wishes(ConfigTranslation.plan(config), config.raft().preferLeader());
+        new NodeMembership.Wishes(
+            ConfigTranslation.plan(config),
+            new ControlLoops.Settings(
+                config.raft().preferLeader(), config.raft().electionTimeout()),
+            config.cache().enabled());
     membership = new NodeMembership(runtime, data, wishes, cluster, board, replicas, exits);
     levels =
         new NodeLevels(
@@ -162,8 +167,8 @@ final class NodeReplication implements AutoCloseable {
             levels.rules(query -> !QueryCost.isLong(query)));
     membership.alsoTick(new SnapshotEntries(replicas, router, runtime.ticker())::tick);
     boolean strict = config.hustdb().strict();
-    new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, levels, strict)
-        .start(membership, runtime.ticker());
+    new RuleDriver(cluster, replicas, membership.meta(), router::read, longQueries, levels, strict)
+        .start(membership::alsoTick, runtime.ticker());
     return router;
   }
 

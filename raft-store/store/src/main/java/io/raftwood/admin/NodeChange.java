@@ -123,6 +123,22 @@ public sealed interface NodeChange {
     }
   }
 
+  /**
+   * Gives up the content of a cache that has no leader, and has it start anew on other nodes.
+   *
+   * @param lost all its voters that are down
+   */
+  record AbandonCache(List<String> lost) implements NodeChange {
+    public AbandonCache {
+      lost = List.copyOf(lost);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.abandonCache(this);
+    }
+  }
+
   /** One method for each change. */
   interface Handler<R> {
     R add(Add change);
@@ -144,5 +160,7 @@ public sealed interface NodeChange {
     R spread(Spread change);
 
     R table(Table change);
+
+    R abandonCache(AbandonCache change);
   }
 }

@@ -46,6 +46,11 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
     return groups.stream().filter(group -> group.name().equals(name)).findFirst();
   }
 
+  /** Whether {@code group} is a cache that has begun, and {@code node} has no memory for it. */
+  public boolean lacksMemory(String group, String node) {
+    return group(group).filter(cache -> cache.epoch() > 0).isPresent() && member(node).isEmpty();
+  }
+
   /** Whether the {@code seats} whose cache incarnation is still current form a quorum. */
   public boolean remembers(List<CacheVoter> seats) {
     long kept = seats.stream().filter(this::present).count();

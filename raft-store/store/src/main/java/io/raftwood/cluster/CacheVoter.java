@@ -13,4 +13,9 @@ public record CacheVoter(String node, int index) {
       throw new IllegalArgumentException("index " + index);
     }
   }
+
+  /** The vote of a node that an operator has declared lost: no cache incarnation has its index. */
+  public static CacheVoter lost(String node) {
+    return new CacheVoter(node, Integer.MAX_VALUE);
+  }
 }

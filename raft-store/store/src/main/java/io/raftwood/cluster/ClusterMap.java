@@ -52,17 +52,19 @@ public record ClusterMap(
    * registered itself, and for one without memory.
    */
   public Optional<PeerId> peerOf(String group, String node) {
-    Optional<NodeRecord> known = node(node).filter(NodeRecord::registered);
-    if (!CacheRoster.names(group)) {
-      return known.map(NodeRecord::peer);
+    return node(node).flatMap(record -> peerOf(group, record));
+  }
+
+  /** The same for one of this map's nodes. */
+  public Optional<PeerId> peerOf(String group, NodeRecord node) {
+    if (!node.registered()) {
+      return Optional.empty();
     }
-    return known.flatMap(
-        record ->
-            cache
-                .member(node)
-                .map(
-                    member ->
-                        new PeerId(record.raft().host(), record.raft().port(), member.index())));
+    return CacheRoster.names(group)
+        ? cache
+            .member(node.name())
+            .map(member -> new PeerId(node.raft().host(), node.raft().port(), member.index()))
+        : Optional.of(node.peer());
   }
 
   /** The peers that should vote in {@code group}, in preference order. */

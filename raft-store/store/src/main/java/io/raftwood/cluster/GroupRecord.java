@@ -31,4 +31,12 @@ public record GroupRecord(
   public boolean hostedBy(String name) {
     return voters.contains(name) || learners.contains(name);
   }
+
+  /**
+   * Whether the node called {@code name} must run a replica. One that it has {@code stored} runs
+   * until it is deleted: it keeps its vote until its successor has caught up.
+   */
+  public boolean runsOn(String name, boolean stored) {
+    return stored || hostedBy(name);
+  }
 }

@@ -155,7 +155,9 @@ public enum Feature {
   WORKER_SCRIPTS(8),
 
   /** An import can continue a key that clients have emptied, and names what it does not store. */
-  CONTINUED_IMPORTS(9);
+  CONTINUED_IMPORTS(9),
+  /** The leader of the meta group chooses its voters, and those of a cache that is switched off. */
+  CHOSEN_SEATS(9);
 
   private final int level;
 

@@ -18,6 +18,8 @@ import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -33,6 +35,7 @@ class NodesTest {
   private final SortedMapView store = new SortedMapView();
   private final ClusterMachine machine = new ClusterMachine();
   private long revision;
+  private int level = FeatureLevel.FIRST;
 
   NodesTest() {
     apply(new MembershipCommand.FormCluster(Formations.of(3, 2)));
@@ -159,6 +162,30 @@ class NodesTest {
   }
 
   @Test
+  void fromLevelNineSeatsAreGivenOnlyByACommand() {
+    level = Feature.CHOSEN_SEATS.level();
+    IntStream.rangeClosed(4, 6).forEach(this::join);
+    add(7);
+    assertThat(meta().learners()).containsExactly("n4", "n5", "n6", "n7");
+
+    assertThat(
+            List.of(
+                move("meta", "n1", "n7"),
+                move("meta", "n1", "n9"),
+                move("meta", "n1", "n2", "n3", "n4", "n5", "n6")))
+        .allMatch(ClusterResult.InvalidPlacement.class::isInstance);
+    assertThat(move("meta", "n1", "n2", "n5")).isEqualTo(accepted(true));
+    assertThat(meta().learners()).containsExactly("n3", "n4", "n6", "n7");
+    apply(new RemoveNode("n5"));
+    assertThat(meta().voters()).containsExactly("n1", "n2");
+    assertThat(move("meta", "n1", "n2", "n5")).isInstanceOf(ClusterResult.InvalidPlacement.class);
+
+    move("meta", "n4");
+    apply(new RemoveNode("n4"));
+    assertThat(meta().voters()).containsExactly("n1");
+  }
+
+  @Test
   void whateverHappensMetaIsOnEveryNodeThatStays() {
     Random random = new Random(6);
     int next = 4;
@@ -249,7 +276,7 @@ class NodesTest {
   private ClusterResult apply(ClusterCommand command) {
     OverlayBatch batch = new OverlayBatch(store);
     Bytes encoded = ClusterMachine.command(command, Optional.empty()).payload();
-    Bytes result = machine.apply(new ApplyContext(batch, ++revision, 0), encoded);
+    Bytes result = machine.apply(new ApplyContext(batch, ++revision, 0, level), encoded);
     store.commit(batch);
     return ClusterResultCodec.decode(result);
   }

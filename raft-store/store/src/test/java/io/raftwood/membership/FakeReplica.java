@@ -8,6 +8,7 @@ import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Query;
@@ -64,6 +65,16 @@ public final class FakeReplica implements RaftGroup, GroupControl {
       @Override
       public GroupControl control() {
         return self;
+      }
+
+      @Override
+      public boolean isSettled() {
+        return true;
+      }
+
+      @Override
+      public DiskSpace space() {
+        return DiskSpace.AMPLE;
       }
 
       @Override

@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /** Nodes' messages in virtual time: one seed, one run. Loses messages and delays them. */
-final class VirtualNetwork {
+public final class VirtualNetwork {
   private final Random random;
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::number));
@@ -24,32 +24,32 @@ final class VirtualNetwork {
   private long nanos;
   private long number;
 
-  VirtualNetwork(Random random) {
+  public VirtualNetwork(Random random) {
     this.random = random;
   }
 
-  void setLoss(double share) {
+  public void setLoss(double share) {
     loss = share;
   }
 
-  long nanos() {
+  public long nanos() {
     return nanos;
   }
 
-  void listen(NodeAddress address, PeerMessageKind kind, PeerService service) {
+  public void listen(NodeAddress address, PeerMessageKind kind, PeerService service) {
     listeners.computeIfAbsent(address, unused -> new HashMap<>()).put(kind, service);
   }
 
-  void close(NodeAddress address) {
+  public void close(NodeAddress address) {
     listeners.remove(address);
   }
 
-  void after(Duration delay, Runnable action) {
+  public void after(Duration delay, Runnable action) {
     events.add(new Event(nanos + delay.toNanos(), number++, action));
   }
 
   /** Runs everything due within {@code duration}. */
-  void run(Duration duration) {
+  public void run(Duration duration) {
     long end = nanos + duration.toNanos();
     while (!events.isEmpty() && events.peek().nanos() <= end) {
       Event event = events.remove();
@@ -60,7 +60,7 @@ final class VirtualNetwork {
   }
 
   /** The transport of the process at {@code from}; its own address is served at once. */
-  PeerTransport transport(NodeAddress from) {
+  public PeerTransport transport(NodeAddress from) {
     return (address, kind, request, timeout) -> {
       CompletableFuture<Bytes> reply = new CompletableFuture<>();
       if (address.equals(from)) {

@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
@@ -11,6 +12,7 @@ import io.raftwood.cli.node.Pause;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,7 +27,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = "Shows the cache's epoch and leader.",
     footerHeading = "%nExamples:%n",
-    footer = {"  raftwood admin cache", "  raftwood admin cache reset"})
+    footer = {
+      "  raftwood admin cache",
+      "  raftwood admin cache reset",
+      "  raftwood admin cache reset --lost n1,n2"
+    })
 final class AdminCacheCommand implements Callable<Integer> {
   private static final String PATH = "/admin/cache";
   private static final String EPOCH = "epoch";
@@ -55,15 +61,22 @@ final class AdminCacheCommand implements Callable<Integer> {
         "Starts the cache anew, empty.",
         "Use it when the cache has no leader because a node stays down. It asks for confirmation,"
             + " connects to every node, and waits for the new leader. A majority of the cache's"
-            + " voters must be up. Data outside the cache is not affected."
+            + " voters must be up, unless --lost names the others. Data outside the cache is not affected."
       },
       footer = {
         "",
         "Exit codes: 0 done, 1 not confirmed or refused, 3 unavailable or not done in time: run it"
-            + " again."
+            + " again, 5 --lost does not fit."
       })
   int reset(
       @Mixin AdminOptions asked,
+      @Option(
+              names = "--lost",
+              paramLabel = "NODE",
+              split = ",",
+              description =
+                  "The voters that are down and stay off. If they were only cut off, they would go on serving the old content.")
+          List<String> lost,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
     ApiClient calls = asked.client();
     PrintWriter err = spec.commandLine().getErr();
@@ -73,19 +86,12 @@ final class AdminCacheCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.FAILED, "the cache has never started; see 'raftwood admin status'");
     }
-    NodeFanOut nodes = new NodeFanOut(asked);
-    nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
-    if (nodes.metUnknownPath() || !nodes.areAll() && hasOlderNode(calls)) {
-      // The older node would keep its vote, and the others would give up theirs for nothing.
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "a node runs an older version: upgrade it first; the cache was not reset");
-    }
+    Runnable reset = lost == null ? emptying(asked, epoch) : abandoning(calls, lost);
     err.println(describe(status) + ". All its content will be lost.");
     if (!yes && !Confirmation.isGiven("reset", streams, err)) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the cache was not reset");
     }
-    nodes.ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
+    reset.run();
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (status.getLongValue(EPOCH) <= epoch || !status.containsKey(LEADER)) {
       if (System.nanoTime() - deadline > 0) {
@@ -98,6 +104,27 @@ final class AdminCacheCommand implements Callable<Integer> {
       status = status(calls);
     }
     return show(status, asked);
+  }
+
+  /** Checks that all nodes can give up their votes, and returns what has them do it. */
+  private Runnable emptying(AdminOptions asked, long epoch) {
+    NodeFanOut nodes = new NodeFanOut(asked);
+    nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
+    if (nodes.metUnknownPath() || !nodes.areAll() && hasOlderNode(asked.client())) {
+      // The older node would keep its vote, and the others would give up theirs for nothing.
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "a node runs an older version: upgrade it first; the cache was not reset");
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    return () -> nodes.ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
+  }
+
+  /** Checks that the cache can start anew without {@code lost}, and returns what has it do so. */
+  private static Runnable abandoning(ApiClient calls, List<String> lost) {
+    String change = "cache/abandon?" + PlacementClient.parameter("lost", String.join(",", lost));
+    calls.get("/admin/plan/" + change);
+    return () -> calls.post("/admin/" + change, Bytes.EMPTY);
   }
 
   /** Whether a node from before 1.1 is up, perhaps out of this command's reach. */

@@ -81,7 +81,7 @@ public final class NodeAdmin implements ClusterAdmin {
     this.cluster = cluster;
     this.board = board;
     this.replicas = replicas;
-    this.groups = new GroupObserver(cluster, board);
+    this.groups = operations.changes().groups();
     this.operations = operations;
   }
 

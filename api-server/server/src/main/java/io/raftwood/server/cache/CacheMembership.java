@@ -6,7 +6,6 @@ import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.membership.cache.CacheEpochs;
 import io.raftwood.membership.cache.CacheOutage;
 import io.raftwood.membership.cache.CacheRegistrar;
 import io.raftwood.membership.join.JoinOutcome;
@@ -33,11 +32,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * This node's part in the cache: its memory, registered with the meta group; the replicas that run
- * on it; and, while this node leads the meta group, the epochs of all cache groups.
+ * This node's part in the cache: its memory, registered with the meta group, and the replicas that
+ * run on it.
  */
 public final class CacheMembership implements CacheAdmin, AutoCloseable {
-  private static final long EPOCHS_TICK_MILLIS = 500;
+  private static final long OUTAGE_TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
   private static final long SPACE_TICK_MILLIS = 250;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
@@ -79,27 +78,16 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     this.replicas = replicas;
     this.outage = new CacheOutage(cluster, board, System::nanoTime);
     this.tasks = new NodeTasks("cache", runtime, endings);
-    tasks.every(EPOCHS_TICK_MILLIS, outage::tick);
+    tasks.every(OUTAGE_TICK_MILLIS, outage::tick);
   }
 
   /** Starts the cache's tasks, if {@code outcome} says that this node is a member. */
   public JoinOutcome entered(JoinOutcome outcome) {
     if (outcome instanceof JoinOutcome.Joined joined) {
       patience = Optional.of(Deadline.after(PATIENCE));
-      tasks.every(EPOCHS_TICK_MILLIS, epochs()::tick);
       root.ifPresent(directory -> later(() -> begin(directory, joined)));
     }
     return outcome;
-  }
-
-  private CacheEpochs epochs() {
-    return new CacheEpochs(
-        replicas::leadsMeta,
-        cluster,
-        board,
-        replicas::tellMeta,
-        config.raft().electionTimeout(),
-        System::nanoTime);
   }
 
   private void begin(Path directory, JoinOutcome.Joined joined) {

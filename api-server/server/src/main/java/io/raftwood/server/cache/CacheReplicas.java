@@ -61,7 +61,10 @@ final class CacheReplicas {
     stopFormer(map);
     for (CacheGroup group : map.cache().groups()) {
       Optional<GroupRecord> record = map.group(group.name());
-      boolean wanted = group.epoch() > 0 && record.isPresent() && record.get().hostedBy(self);
+      boolean wanted =
+          group.epoch() > 0
+              && record.isPresent()
+              && record.get().runsOn(self, memory.raft(group.name()).hasReplica());
       if (wanted && !awaitsSpace && !running.contains(group.name())) {
         start(map, group, own.get());
       }

@@ -4,6 +4,7 @@ import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cache.machine.CacheMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.membership.control.RuleDriver;
 import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
@@ -35,7 +36,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** The cluster's feature level as this node knows it, and this node's part in raising it. */
-public final class NodeLevels {
+public final class NodeLevels implements RuleDriver.Levels {
   /** How long to wait for a new cluster's first raise; one that takes longer is blocked. */
   private static final Duration BEGINNING = Duration.ofSeconds(15);
 
@@ -93,7 +94,7 @@ public final class NodeLevels {
         new BuildTooOldException("the cluster", level).getMessage());
   }
 
-  /** The cluster's level: every member reads it. Cheap. */
+  @Override
   public int level() {
     int level = known;
     if (level < FeatureLevel.NEWEST) {
@@ -113,8 +114,8 @@ public final class NodeLevels {
         && replicas.replicas().stream().anyMatch(group -> group.level() < FeatureLevel.NEWEST);
   }
 
-  /** Whether this process has just founded the cluster, which has {@code level} or is about to. */
-  boolean hasJustFounded(int level) {
+  @Override
+  public boolean hasJustFounded(int level) {
     NodeIdentity self = data.current();
     long overdueNanos = begun.map(end -> System.nanoTime() - end.nanoTime()).orElse(0L);
     return self.starts() == 1
@@ -158,7 +159,7 @@ public final class NodeLevels {
     return new LevelRules(gate, isShort, level, expected);
   }
 
-  /** The cluster's level, or the higher one that a node which has just started expects. */
+  @Override
   public int likelyLevel() {
     return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
   }

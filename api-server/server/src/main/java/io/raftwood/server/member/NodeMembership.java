@@ -2,14 +2,17 @@ package io.raftwood.server.member;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.GrowthAdmin;
+import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.check.SnapshotService;
 import io.raftwood.membership.check.StateHashService;
+import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.join.ClusterHandshake;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.HelloService;
@@ -24,20 +27,14 @@ import io.raftwood.membership.meta.ClusterCommands;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.ClusterMapUpdater;
 import io.raftwood.membership.meta.MetaGroupAccess;
-import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.CensusTaker;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.GrowthExecutor;
 import io.raftwood.membership.placement.GrowthRequests;
 import io.raftwood.membership.placement.GuardClient;
-import io.raftwood.membership.placement.HostedReplica;
-import io.raftwood.membership.placement.LeaderPreference;
-import io.raftwood.membership.placement.LeadershipRequests;
 import io.raftwood.membership.placement.MembershipSteps;
-import io.raftwood.membership.placement.NodeDepartures;
 import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.membership.placement.PeerChangeRequests;
-import io.raftwood.membership.placement.PlacementExecutor;
 import io.raftwood.membership.placement.ReplicaRetirement;
 import io.raftwood.membership.placement.Surveyor;
 import io.raftwood.membership.report.NodeReport;
@@ -47,10 +44,8 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerChanges;
 import io.raftwood.raft.RaftGroup;
-import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.growth.GrowthMetrics;
@@ -59,7 +54,6 @@ import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
-import io.raftwood.server.replica.SplitDriver;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -81,11 +75,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeMembership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
-  private static final long TICK_MILLIS = 500;
+  private static final long TICK_MILLIS = ControlLoops.TICK_MILLIS;
   private static final long RECORDER_TICK_MILLIS = 100;
-  private static final long SPLIT_TICK_MILLIS = 100;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
   private static final int NONCE_BYTES = 8;
+  private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(5);
   private static final Duration CLI_PATIENCE = Duration.ofSeconds(60);
 
   private final JRaftRuntime runtime;
@@ -133,9 +127,8 @@ public final class NodeMembership implements AutoCloseable {
    * The settings that concern the cluster.
    *
    * @param plan for forming a new cluster
-   * @param preferLeader whether leadership goes to each group's first voter
    */
-  public record Wishes(FormationPlan plan, boolean preferLeader) {}
+  public record Wishes(FormationPlan plan, ControlLoops.Settings control, boolean cacheEnabled) {}
 
   /** Sets the source of the reports' node statistics; to be called before {@link #entered}. */
   public void figures(Supplier<NodeStats> told) {
@@ -144,13 +137,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Executes operators' changes of nodes and placement. */
   public OperatorChanges changes() {
-    GroupObserver groups = observer();
-    return new OperatorChanges(
-        cluster,
-        groups,
-        meta::catchUp,
-        meta::propose,
-        new LeadershipRequests(cluster, groups, runtime.transport()));
+    return loops().changes();
   }
 
   /** Has this node take part in growth; to be called before the runtime starts. */
@@ -184,7 +171,16 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   private GroupObserver observer() {
-    return new GroupObserver(cluster, board);
+    return new GroupObserver(cluster, board, this::level, wishes.cacheEnabled());
+  }
+
+  private int level() {
+    return replicas.find(ClusterMap.META_GROUP).map(RaftGroup::level).orElse(FeatureLevel.FIRST);
+  }
+
+  private ControlLoops loops() {
+    return new ControlLoops(
+        observer(), replicas, meta, runtime.transport(), System::nanoTime, wishes.control());
   }
 
   public MetaGroupAccess meta() {
@@ -216,37 +212,10 @@ public final class NodeMembership implements AutoCloseable {
         new ClusterCommandService(
             this::clusterId, () -> replicas.find(ClusterMap.META_GROUP), newcomers));
     runtime.serve(
-        PeerMessageKind.MEMBERSHIP_STEP, new MembershipSteps(this::clusterId, this::hosted));
+        PeerMessageKind.MEMBERSHIP_STEP, new MembershipSteps(this::clusterId, replicas::hosted));
     runtime.serve(
-        PeerMessageKind.TAKE_SNAPSHOT, new SnapshotService(this::clusterId, this::hosted));
-    runtime.serve(PeerMessageKind.STATE_HASH, new StateHashService(this::hosted));
-  }
-
-  private Optional<HostedReplica> hosted(String group) {
-    return replicas.replica(group).map(Hosted::new);
-  }
-
-  /** One replica as membership sees it. */
-  private record Hosted(JRaftGroup replica) implements HostedReplica {
-    @Override
-    public RaftGroup group() {
-      return replica;
-    }
-
-    @Override
-    public GroupControl control() {
-      return replica.control();
-    }
-
-    @Override
-    public Optional<CompletableFuture<StateHash>> stateHash(long barrier) {
-      return replica.hashes().find(barrier);
-    }
-
-    @Override
-    public long hashedBytes(long barrier) {
-      return replica.hashes().hashedBytes(barrier);
-    }
+        PeerMessageKind.TAKE_SNAPSHOT, new SnapshotService(this::clusterId, replicas::hosted));
+    runtime.serve(PeerMessageKind.STATE_HASH, new StateHashService(replicas::hosted));
   }
 
   private Optional<String> clusterId() {
@@ -297,15 +266,13 @@ public final class NodeMembership implements AutoCloseable {
     CopyReportSender copies =
         new CopyReportSender(self.name(), replicas, board.copies(), runtime.transport());
     tasks.every(TICK_MILLIS, () -> copies.send(others().values()));
-    GroupObserver groups = observer();
-    tasks.every(TICK_MILLIS, placement(groups)::tick);
-    tasks.every(
-        TICK_MILLIS,
-        new NodeDepartures(replicas::leadsMeta, cluster, groups, replicas::tellMeta)::tick);
     SnapshotRequests snapshots = new SnapshotRequests(cluster, group -> false, runtime.transport());
-    tasks.every(
-        SPLIT_TICK_MILLIS,
-        new SplitDriver(cluster, replicas, groups, meta, snapshots, this::sendReport)::tick);
+    loops()
+        .start(
+            tasks::every,
+            group ->
+                snapshots.take(Optional.of(group), JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
+            this::sendReport);
     // A replica may have waited for a seed that its parent has skipped by a snapshot.
     tasks.every(RETIREMENT_TICK_MILLIS, () -> follow(member));
     RemovalWatch removal = removalWatch(self);
@@ -317,7 +284,7 @@ public final class NodeMembership implements AutoCloseable {
                 tls.onUnlisted(
                     epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
     ReplicaRetirement retirement =
-        new ReplicaRetirement(self.name(), cluster, groups, System::nanoTime);
+        new ReplicaRetirement(self.name(), cluster, observer(), System::nanoTime);
     tasks.every(RETIREMENT_TICK_MILLIS, () -> later(() -> retire(retirement)));
     watches.forEach(task -> tasks.every(TICK_MILLIS, task));
     recordStart(self);
@@ -336,18 +303,6 @@ public final class NodeMembership implements AutoCloseable {
 
   private void retire(ReplicaRetirement retirement) {
     retirement.due(replicas.dataGroups()).forEach(replicas::retire);
-  }
-
-  private PlacementExecutor placement(GroupObserver groups) {
-    return new PlacementExecutor(
-        replicas::leadsMeta,
-        cluster,
-        groups,
-        runtime.transport(),
-        wishes.preferLeader()
-            ? Optional.of(new LeaderPreference(System::nanoTime))
-            : Optional.empty(),
-        new CacheVoters(replicas::tellMeta));
   }
 
   /** The process ends if the cluster has seen a later start of this incarnation. */

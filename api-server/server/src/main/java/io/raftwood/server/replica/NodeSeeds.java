@@ -1,9 +1,9 @@
 package io.raftwood.server.replica;
 
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.SplitEvent;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.Seeds;
-import io.raftwood.raft.jraft.SplitEvent;
 import io.raftwood.raft.jraft.SplitHost;
 import io.raftwood.storage.Tablet;
 import java.nio.file.Path;

@@ -7,21 +7,22 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.kv.machine.RecordMover;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.LogPositions;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.SplitEvent;
 import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.Position;
@@ -31,7 +32,6 @@ import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.raft.jraft.ReplicaSpec;
 import io.raftwood.raft.jraft.Seeds;
-import io.raftwood.raft.jraft.SplitEvent;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.storage.StorageBatch;
@@ -41,7 +41,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -62,9 +61,9 @@ import org.slf4j.LoggerFactory;
  * The replicas that run on this node: those that the cluster map wants here. Thread-safe; starting
  * and stopping block and happen on one thread at a time.
  */
-public final class ReplicaHost implements LocalReplicas, LogPositions, AutoCloseable {
+public final class ReplicaHost
+    implements LocalReplicas, HostedReplicas, LogPositions, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHost.class);
-  private static final Duration TELL_TIME = Duration.ofSeconds(3);
 
   private final JRaftRuntime runtime;
   private final JRaftGroupSettings settings;
@@ -151,8 +150,8 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /**
-   * Starts what does not run yet, if {@code map} wants it on this node or a split has founded it
-   * here.
+   * Starts what does not run yet, if {@code map} wants it on this node, it is stored here, or a
+   * split has founded it here.
    *
    * @param joined how this node became a member
    */
@@ -161,8 +160,8 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     for (GroupRecord group : map.groups()) {
       boolean data = !CacheRoster.names(group.name());
       if (data
-          && group.hostedBy(self)
           && !running.containsKey(group.name())
+          && group.runsOn(self, directoryOf(group.name()).hasReplica())
           && !awaitsSeed(group)) {
         start(group.name(), joined);
       }
@@ -307,22 +306,14 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     directory.endRetirement();
   }
 
-  /** Whether this node leads the meta group. */
-  public boolean leadsMeta() {
-    return replica(ClusterMap.META_GROUP)
-        .filter(meta -> meta.status().role() == ReplicaStatus.Role.LEADER)
-        .isPresent();
+  @Override
+  public Optional<HostedReplica> hosted(String group) {
+    return replica(group).map(RunningReplica::new);
   }
 
-  /** Proposes {@code command} if this node leads the meta group; the result shows in the map. */
-  public void tellMeta(ClusterCommand command) {
-    replica(ClusterMap.META_GROUP)
-        .ifPresent(
-            meta -> {
-              var unused =
-                  meta.propose(
-                      ClusterMachine.command(command, Optional.empty()), Deadline.after(TELL_TIME));
-            });
+  @Override
+  public List<HostedReplica> hosted() {
+    return running.values().stream().<HostedReplica>map(RunningReplica::new).toList();
   }
 
   /** The settings of the data and meta groups. */

@@ -11,7 +11,7 @@ public sealed interface PlacementCommand extends ClusterCommand {
   /**
    * Changes the desired placement: nodes are marked and groups get other voters, all at once. A
    * node that is new to a group must have registered itself and be active once the marks are made;
-   * the meta group's voters can only be put in another order.
+   * below feature level 9, the meta group's voters can only be put in another order.
    *
    * @param marks nodes that are to be drained or undrained
    * @param groups distinct groups with all their voters; a learner among these stops being one

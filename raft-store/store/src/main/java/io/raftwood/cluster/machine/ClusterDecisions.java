@@ -18,11 +18,13 @@ import java.util.function.Function;
 /** Applies cluster commands to the map. Apply thread only; deterministic. */
 final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   private final ClusterState state;
+  private final int level;
   private final UserDecisions users;
   private final TableDecisions table;
 
   ClusterDecisions(ClusterState state, ApplyContext context) {
     this.state = state;
+    this.level = context.level();
     this.users = new UserDecisions(state, context.revision(), context.level());
     this.table = new TableDecisions(state, context.clockMillis());
   }
@@ -44,39 +46,40 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   @Override
   public ClusterResult registerIncarnation(MembershipCommand.RegisterIncarnation command) {
     return onNode(
-        command.name(), (map, node) -> new NodeDecisions(state, map).register(node, command));
+        command.name(),
+        (map, node) -> new NodeDecisions(state, map, level).register(node, command));
   }
 
   @Override
   public ClusterResult recordStart(MembershipCommand.RecordStart command) {
     return onNode(
-        command.name(), (map, node) -> new NodeDecisions(state, map).start(node, command));
+        command.name(), (map, node) -> new NodeDecisions(state, map, level).start(node, command));
   }
 
   @Override
   public ClusterResult changePlacement(PlacementCommand.ChangePlacement command) {
-    return onMap(map -> new NodeDecisions(state, map).place(command));
+    return onMap(map -> new NodeDecisions(state, map, level).place(command));
   }
 
   @Override
   public ClusterResult addNode(MembershipCommand.AddNode command) {
-    return onMap(map -> new NodeDecisions(state, map).add(command));
+    return onMap(map -> new NodeDecisions(state, map, level).add(command));
   }
 
   @Override
   public ClusterResult removeNode(MembershipCommand.RemoveNode command) {
-    return onNode(command.name(), (map, node) -> new NodeDecisions(state, map).remove(node));
+    return onNode(command.name(), (map, node) -> new NodeDecisions(state, map, level).remove(node));
   }
 
   @Override
   public ClusterResult forgetNode(MembershipCommand.ForgetNode command) {
-    return onNode(command.name(), (map, node) -> new NodeDecisions(state, map).forget(node));
+    return onNode(command.name(), (map, node) -> new NodeDecisions(state, map, level).forget(node));
   }
 
   @Override
   public ClusterResult revokeCertificates(MembershipCommand.RevokeCertificates command) {
     return onNode(
-        command.name(), (map, node) -> new NodeDecisions(state, map).revoke(node, command));
+        command.name(), (map, node) -> new NodeDecisions(state, map, level).revoke(node, command));
   }
 
   @Override

@@ -19,8 +19,10 @@ import java.util.Optional;
 final class NodeDecisions {
   private final ClusterState state;
   private final ClusterMap map;
+  private final int level;
 
-  NodeDecisions(ClusterState state, ClusterMap map) {
+  NodeDecisions(ClusterState state, ClusterMap map, int level) {
+    this.level = level;
     this.state = state;
     this.map = map;
   }
@@ -80,7 +82,8 @@ final class NodeDecisions {
     }
     List<NodeRecord> nodes =
         replaced(node.withLife(command.incarnation(), index, command.starts()));
-    ClusterMap changed = state.storeChanged(map, nodes, MetaVoters.kept(nodes, map.groups()));
+    ClusterMap changed =
+        state.storeChanged(map, nodes, MetaVoters.kept(nodes, map.groups(), level));
     return new ClusterResult.Registered(index, changed.epoch());
   }
 
@@ -141,7 +144,8 @@ final class NodeDecisions {
             map.groups(),
             map.cache().without(node.name()),
             map.sharding());
-    ClusterMap changed = state.storeChanged(without, nodes, MetaVoters.kept(nodes, map.groups()));
+    ClusterMap changed =
+        state.storeChanged(without, nodes, MetaVoters.kept(nodes, map.groups(), level));
     return new ClusterResult.Accepted(changed.epoch(), true);
   }
 
@@ -164,7 +168,7 @@ final class NodeDecisions {
     ClusterMap marked =
         new ClusterMap(
             map.clusterId(), map.epoch(), nodes, map.groups(), map.cache(), map.sharding());
-    PlacementRules rules = new PlacementRules(marked);
+    PlacementRules rules = new PlacementRules(marked, level);
     Optional<String> objection = rules.objection(command.groups());
     return objection.isPresent()
         ? refused(objection.get())
@@ -172,7 +176,7 @@ final class NodeDecisions {
   }
 
   private ClusterResult changed(List<NodeRecord> nodes, List<GroupRecord> groups) {
-    List<GroupRecord> kept = MetaVoters.kept(nodes, groups);
+    List<GroupRecord> kept = MetaVoters.kept(nodes, groups, level);
     if (nodes.equals(map.nodes()) && kept.equals(map.groups())) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }

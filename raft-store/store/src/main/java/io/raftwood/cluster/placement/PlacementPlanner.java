@@ -1,5 +1,6 @@
 package io.raftwood.cluster.placement;
 
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
@@ -27,17 +28,19 @@ public final class PlacementPlanner {
   private static final Optional<MemberState> ACTIVE = Optional.of(MemberState.ACTIVE);
 
   private final ClusterMap map;
+  private final Liveness liveness;
   private final Set<String> live;
   private final Map<String, List<String>> wanted = new LinkedHashMap<>();
 
-  /**
-   * Plans for {@code map}.
-   *
-   * @param live the nodes that can be reached
-   */
+  /** Plans for {@code map}, of which only the {@code live} nodes are known. */
   public PlacementPlanner(ClusterMap map, Set<String> live) {
+    this(map, Liveness.of(live));
+  }
+
+  public PlacementPlanner(ClusterMap map, Liveness liveness) {
     this.map = map;
-    this.live = Set.copyOf(live);
+    this.liveness = liveness;
+    this.live = liveness.nodes();
     for (GroupRecord group : map.groups()) {
       if (!group.name().equals(ClusterMap.META_GROUP)) {
         wanted.put(group.name(), new ArrayList<>(group.voters()));
@@ -93,7 +96,7 @@ public final class PlacementPlanner {
     }
     for (Map.Entry<String, List<String>> group : wanted.entrySet()) {
       if (group.getValue().contains(old)) {
-        if (!canHost(group.getKey(), next)) {
+        if (!liveness.canHost(map, group.getKey(), next)) {
           throw new PlanRefusedException("node " + next + " has no memory for the cache");
         }
         boolean there = group.getValue().contains(next);
@@ -143,9 +146,26 @@ public final class PlacementPlanner {
       if (!present.contains(node) && !live.contains(node)) {
         throw new PlanRefusedException("node " + node + " is not up: start it first");
       }
+      if (!present.contains(node) && !liveness.canHost(map, group, node)) {
+        throw new PlanRefusedException("node " + node + " has no memory for the cache");
+      }
     }
     wanted.put(group, new ArrayList<>(voters));
     return plan(List.of());
+  }
+
+  /** Puts the cache {@code group}, whose content is given up, on nodes that can start it anew. */
+  public PlacementPlan restart(String group) {
+    List<String> voters = wanted.get(group);
+    for (String node : List.copyOf(voters)) {
+      if (!live.contains(node) || !liveness.canHost(map, group, node)) {
+        replace(voters, node, leastLoaded(group, other -> true));
+      }
+    }
+    if (voters.isEmpty()) {
+      throw new PlanRefusedException("no node that is up has memory for the cache");
+    }
+    return new PlacementPlan(List.of(), List.of(new GroupPreference(group, voters)));
   }
 
   /** Lets {@code node} have replicas again. */
@@ -272,15 +292,10 @@ public final class PlacementPlanner {
     return map.nodes().stream()
         .filter(NodeRecord::takesReplicas)
         .map(NodeRecord::name)
-        .filter(node -> live.contains(node) && canHost(group, node))
+        .filter(node -> live.contains(node) && liveness.canHost(map, group, node))
         .filter(node -> !wanted.get(group).contains(node))
         .filter(also)
         .min(Comparator.comparingInt(this::load));
-  }
-
-  private boolean canHost(String group, String node) {
-    boolean begun = map.cache().group(group).filter(cache -> cache.epoch() > 0).isPresent();
-    return !begun || map.cache().member(node).isPresent();
   }
 
   private int load(String node) {
@@ -315,16 +330,29 @@ public final class PlacementPlanner {
 
   /** Both the present and the coming voters must be able to agree to the change. */
   private void demandQuorum(String group, List<String> present, List<String> voters) {
-    boolean reordered = Set.copyOf(present).equals(Set.copyOf(voters));
-    for (List<String> quorum : List.of(present, voters)) {
-      List<String> up = quorum.stream().filter(live::contains).toList();
-      if (!reordered && 2 * up.size() <= quorum.size()) {
-        throw new PlanRefusedException(
-            group
-                + " would lose its quorum: of "
-                + String.join(", ", quorum)
-                + (up.isEmpty() ? " none is up" : " only " + String.join(", ", up) + " is up"));
-      }
+    if (Set.copyOf(present).equals(Set.copyOf(voters)) || liveness.dormant().contains(group)) {
+      return;
+    }
+    // The map's voters are not the present ones while a change waits for nodes that are down.
+    if (!liveness.committing().contains(group)) {
+      demandMajority(group, present);
+    }
+    if (present.stream().anyMatch(node -> live.contains(node) && !voters.contains(node))) {
+      demandMajority(group, voters);
+    }
+  }
+
+  private void demandMajority(String group, List<String> voters) {
+    List<String> up = voters.stream().filter(live::contains).toList();
+    if (2 * up.size() <= voters.size()) {
+      throw new PlanRefusedException(
+          group
+              + " would lose its quorum: of "
+              + String.join(", ", voters)
+              + (up.isEmpty() ? " none is up" : " only " + String.join(", ", up) + " is up")
+              + (CacheRoster.names(group) && !liveness.committing().contains(group)
+                  ? "; if the others are lost, run 'raftwood admin cache reset --lost' first"
+                  : ""));
     }
   }
 }

@@ -5,6 +5,9 @@ import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.formation.MetaVoters;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +20,16 @@ public final class PlacementRules {
       "the cluster is growing: wait until it is done, or use admin grow --cancel";
 
   private final ClusterMap map;
+  private final boolean chosenSeats;
 
+  /** The rules for all requests but {@code ChangePlacement}, which are the same at every level. */
   public PlacementRules(ClusterMap map) {
+    this(map, FeatureLevel.FIRST);
+  }
+
+  public PlacementRules(ClusterMap map, int level) {
     this.map = map;
+    this.chosenSeats = Feature.CHOSEN_SEATS.isEnabledAt(level);
   }
 
   /** Why {@code wishes} are invalid; empty if they are valid. */
@@ -51,7 +61,7 @@ public final class PlacementRules {
     }
     List<String> present = group.get().voters();
     if (wish.group().equals(ClusterMap.META_GROUP) && !wanted.equals(new HashSet<>(present))) {
-      return Optional.of("the meta group's voters follow from the nodes of the cluster");
+      return seating(wish.voters());
     }
     if (map.sharding().isCloning(wish.group()) && !wish.voters().equals(present)) {
       return Optional.of(wish.group() + " is being split: wait until that is done");
@@ -63,6 +73,25 @@ public final class PlacementRules {
     return wish.voters().stream()
         .filter(name -> !present.contains(name))
         .flatMap(name -> newcomer(wish.group(), name).stream())
+        .findFirst();
+  }
+
+  /** A node that is being drained may have a seat: it gets its own back if its heir fails. */
+  private Optional<String> seating(List<String> voters) {
+    if (!chosenSeats) {
+      return Optional.of("the meta group's voters follow from the nodes of the cluster");
+    }
+    if (voters.size() > MetaVoters.MAX) {
+      return Optional.of("the meta group has at most " + MetaVoters.MAX + " voters");
+    }
+    return voters.stream()
+        .filter(
+            name ->
+                map.node(name)
+                    .filter(NodeRecord::registered)
+                    .filter(node -> node.standing() != MemberState.LEAVING)
+                    .isEmpty())
+        .map(name -> "node " + name + " cannot vote in the meta group")
         .findFirst();
   }
 
@@ -78,8 +107,8 @@ public final class PlacementRules {
     if (node.get().standing() != MemberState.ACTIVE) {
       return Optional.of("node " + name + " is " + node.get().standing().token());
     }
-    boolean begun = map.cache().group(group).filter(cache -> cache.epoch() > 0).isPresent();
-    return begun && map.cache().member(name).isEmpty()
+    // Only the proposer knows whether the cache is switched off.
+    return !chosenSeats && map.cache().lacksMemory(group, name)
         ? Optional.of("node " + name + " has no memory for the cache")
         : Optional.empty();
   }

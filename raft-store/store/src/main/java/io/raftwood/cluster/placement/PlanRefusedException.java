@@ -17,7 +17,7 @@ public final class PlanRefusedException extends RuntimeException {
     this.unknownNode = unknownNode;
   }
 
-  static PlanRefusedException noNode(String name) {
+  public static PlanRefusedException noNode(String name) {
     return new PlanRefusedException("there is no node " + name, name);
   }
 

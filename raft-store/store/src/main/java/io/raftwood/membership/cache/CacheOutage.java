@@ -102,7 +102,8 @@ public final class CacheOutage {
     }
     return group.get().epoch() > epoch || canRestart(map.get(), group.get())
         ? Optional.empty()
-        : Optional.of("too few of the cache's voters are up: start them first");
+        : Optional.of(
+            "too few of the cache's voters are up: start them first, or name the lost ones with --lost");
   }
 
   private boolean canRestart(ClusterMap map, CacheGroup group) {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * This node's client of the meta group: it proposes commands to the leader and reads the users from
  * the local replica. Thread-safe; nothing blocks.
  */
-public final class MetaGroupAccess {
+public final class MetaGroupAccess implements MetaClient {
   private static final Duration READ_TIME = Duration.ofSeconds(3);
   private static final long PAUSE_MILLIS = 50;
   private static final int KEY_BYTES = 16;
@@ -75,13 +75,7 @@ public final class MetaGroupAccess {
     }
   }
 
-  /**
-   * Proposes {@code command}. When the future completes, this node knows of what the command did.
-   * The command is applied at most once, however often it has to be sent.
-   *
-   * <p>Fails with {@link GroupUnavailableException} (certainly not done) or {@link
-   * OutcomeUnknownException}.
-   */
+  @Override
   public CompletableFuture<ClusterResult> propose(ClusterCommand command, Deadline deadline) {
     Optional<String> cluster = clusterId.get();
     if (cluster.isEmpty()) {
@@ -95,10 +89,7 @@ public final class MetaGroupAccess {
     return proposal.result.thenCompose(result -> seen(result, deadline));
   }
 
-  /**
-   * Has this node's directory know every cluster map that was committed before now. Completes
-   * normally even if the meta group does not reply in time: the directory then stays as it is.
-   */
+  @Override
   public CompletableFuture<Void> catchUp(Deadline deadline) {
     Optional<RaftGroup> replica = meta.get();
     if (replica.isEmpty()) {

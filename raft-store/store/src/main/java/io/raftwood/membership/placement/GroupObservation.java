@@ -2,6 +2,7 @@ package io.raftwood.membership.placement;
 
 import io.raftwood.raft.PeerId;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -51,9 +52,12 @@ public record GroupObservation(
     return live(peer) && appliedIndexes.get(peer) >= dueIndex - lag;
   }
 
-  /** Whether {@code peer} runs and has not applied all that is due. */
-  boolean lacksEntries(PeerId peer) {
-    return live(peer) && !caughtUp(peer, 0);
+  /** Whether the group is as {@code wanted}, but for learners that are down; the others keep up. */
+  boolean isSettledAs(GroupPlacement wanted) {
+    List<PeerId> learners =
+        wanted.learners().stream().filter(peer -> live(peer) || hosts(peer)).toList();
+    return new GroupPlacement(wanted.voters(), learners).sameAs(actual)
+        && learners.stream().allMatch(peer -> !live(peer) || caughtUp(peer, 0));
   }
 
   /**

@@ -1,8 +1,14 @@
 package io.raftwood.membership.placement;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.placement.Liveness;
+import io.raftwood.cluster.placement.MetaSeats;
 import io.raftwood.cluster.placement.PlacementPlanner;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
@@ -10,19 +16,26 @@ import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Derives the state of the groups from fresh reports. Thread-safe; nothing blocks. */
-public final class GroupObserver {
-  private final ClusterDirectory directory;
-  private final StatusBoard board;
-
+/**
+ * Derives the state of the groups from fresh reports. Thread-safe; nothing blocks.
+ *
+ * @param level the feature level of the meta group
+ * @param cacheEnabled this node's setting
+ */
+public record GroupObserver(
+    ClusterDirectory directory, StatusBoard board, IntSupplier level, boolean cacheEnabled) {
+  /** An observer for a node that changes no placement. */
   public GroupObserver(ClusterDirectory directory, StatusBoard board) {
-    this.directory = directory;
-    this.board = board;
+    this(directory, board, () -> FeatureLevel.FIRST, true);
   }
 
   /** The configuration of {@code group} as its leader reports it; empty if none does. */
@@ -31,13 +44,75 @@ public final class GroupObserver {
   }
 
   /**
-   * Whether {@code group}'s configuration is known and as {@code map} wants it, and the learners
-   * that run have caught up. Voters have, or they would not vote.
+   * Whether no change of {@code group} is pending, and the learners that run have caught up. Voters
+   * have, or they would not vote. A learner that is down is added when it returns.
    */
   public boolean settled(ClusterMap map, String group) {
-    return asWanted(map, group)
-        .filter(seen -> seen.actual().learners().stream().noneMatch(seen::lacksEntries))
+    if (isDormant(map, group)) {
+      return !cacheEnabled;
+    }
+    return map.group(group)
+            .flatMap(
+                record ->
+                    observe(map, group)
+                        .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record))))
+            .isPresent()
+        && seatsDue(map, group).isEmpty();
+  }
+
+  /** Whether {@code group} is a cache that has not begun, is lost, or is switched off. */
+  boolean isDormant(ClusterMap map, String group) {
+    return map.cache()
+        .group(group)
+        .filter(cache -> map.cache().lost(cache) || !cacheEnabled)
+        .filter(cache -> leader(map, group).isEmpty())
         .isPresent();
+  }
+
+  /** The other voters that {@code group} should get, if it is the meta group. */
+  Optional<GroupPreference> seatsDue(ClusterMap map, String group) {
+    if (!group.equals(ClusterMap.META_GROUP)
+        || !Feature.CHOSEN_SEATS.isEnabledAt(level.getAsInt())) {
+      return Optional.empty();
+    }
+    Set<String> wanted = Set.copyOf(map.group(group).orElseThrow().voters());
+    return observe(map, group)
+        .map(seen -> seats(map, seen).voters())
+        .filter(voters -> !voters.isEmpty() && !wanted.equals(Set.copyOf(voters)))
+        .map(voters -> new GroupPreference(group, voters));
+  }
+
+  private MetaSeats seats(ClusterMap map, GroupObservation meta) {
+    Set<String> dataVoters = new HashSet<>();
+    for (GroupRecord group : map.dataGroups()) {
+      List<PeerId> voters = reportedVoters(group.name());
+      group.voters().stream()
+          .filter(node -> voters.contains(map.node(node).orElseThrow().peer()))
+          .forEach(dataVoters::add);
+    }
+    GroupPlacement voting = new GroupPlacement(meta.actual().voters(), List.of());
+    return new MetaSeats(
+        map,
+        names(map, node -> meta.live(node.peer())),
+        // A node with a new disk inherits the seat of its old one, if it is up to take it.
+        names(
+            map,
+            node ->
+                voting.voters().contains(node.peer())
+                    || meta.live(node.peer()) && voting.on(node.raft())),
+        dataVoters);
+  }
+
+  private List<PeerId> reportedVoters(String group) {
+    return board
+        .leader(group, StatusBoard.FRESH)
+        .flatMap(report -> report.replica(group))
+        .map(ReplicaStatus::voters)
+        .orElse(List.of());
+  }
+
+  private static Set<String> names(ClusterMap map, Predicate<NodeRecord> which) {
+    return map.nodes().stream().filter(which).map(NodeRecord::name).collect(Collectors.toSet());
   }
 
   /**
@@ -68,23 +143,30 @@ public final class GroupObserver {
 
   /** Plans changes of the placement on {@code map}. */
   public PlacementPlanner planner(ClusterMap map) {
-    return new PlacementPlanner(map, live(map));
+    Set<String> committing = new HashSet<>();
+    Set<String> dormant = new HashSet<>();
+    for (GroupRecord group : map.groups()) {
+      observe(map, group.name())
+          .filter(seen -> seen.majorityLive(seen.actual().voters()))
+          .ifPresent(seen -> committing.add(group.name()));
+      if (isDormant(map, group.name())) {
+        dormant.add(group.name());
+      }
+    }
+    boolean cacheOff = !cacheEnabled && !dormant.isEmpty();
+    return new PlacementPlanner(map, new Liveness(live(map), committing, dormant, cacheOff));
   }
 
   /** The nodes that have reported lately. */
   Set<String> live(ClusterMap map) {
-    return map.nodes().stream()
-        .map(NodeRecord::name)
-        .filter(node -> live(map, node))
-        .collect(Collectors.toSet());
+    return names(map, node -> report(node).isPresent());
   }
 
-  /** Whether {@code node} has reported lately, as the incarnation that {@code map} lists. */
-  private boolean live(ClusterMap map, String node) {
+  /** The fresh report of {@code node}, as the incarnation that the map lists. */
+  private Optional<NodeReport> report(NodeRecord node) {
     return board
-        .report(node, StatusBoard.FRESH)
-        .flatMap(report -> present(map, report))
-        .isPresent();
+        .report(node.name(), StatusBoard.FRESH)
+        .filter(report -> report.incarnation().equals(node.incarnation()));
   }
 
   /** The node that leads {@code group}. */
@@ -102,50 +184,37 @@ public final class GroupObserver {
     Optional<NodeReport> report = board.leader(group, StatusBoard.FRESH);
     Optional<NodeRecord> leader = report.flatMap(found -> present(map, found));
     Optional<ReplicaStatus> status = report.flatMap(found -> found.replica(group));
-    Optional<PeerId> peer = leader.flatMap(node -> map.peerOf(group, node.name()));
+    Optional<PeerId> peer = leader.flatMap(node -> map.peerOf(group, node));
     if (peer.isEmpty() || status.isEmpty()) {
       return Optional.empty();
     }
-    ReplicaStatus leading = status.get();
+    Map<PeerId, Long> applied = new HashMap<>();
+    Set<PeerId> full = new HashSet<>();
+    Set<PeerId> warming = new HashSet<>();
+    for (NodeRecord node : map.nodes()) {
+      Optional<NodeReport> fresh = report(node);
+      Optional<PeerId> replica = fresh.flatMap(found -> map.peerOf(group, node));
+      if (replica.isPresent()) {
+        fresh
+            .get()
+            .replica(group)
+            .filter(running -> running.role() != ReplicaStatus.Role.STOPPED)
+            .ifPresent(running -> applied.put(replica.get(), running.appliedIndex()));
+        if (fresh.get().figures().space().atMost(DiskSpace.FULL)) {
+          full.add(replica.get());
+        }
+        if (board.warming().contains(node.name())) {
+          warming.add(replica.get());
+        }
+      }
+    }
     return Optional.of(
         new GroupObservation(
-            new GroupPlacement(leading.voters(), leading.learners()),
+            new GroupPlacement(status.get().voters(), status.get().learners()),
             peer.get(),
             board.committedEarlier(report.get().node(), group),
-            appliedIndexes(map, group),
-            full(map, group),
-            warming(map, group)));
-  }
-
-  private Set<PeerId> warming(ClusterMap map, String group) {
-    return map.nodes().stream()
-        .map(NodeRecord::name)
-        .filter(board.warming()::contains)
-        .flatMap(node -> map.peerOf(group, node).stream())
-        .collect(Collectors.toSet());
-  }
-
-  private Set<PeerId> full(ClusterMap map, String group) {
-    return map.nodes().stream()
-        .flatMap(node -> board.report(node.name(), StatusBoard.FRESH).stream())
-        .filter(report -> report.figures().space().atMost(DiskSpace.FULL))
-        .flatMap(report -> map.peerOf(group, report.node()).stream())
-        .collect(Collectors.toSet());
-  }
-
-  private Map<PeerId, Long> appliedIndexes(ClusterMap map, String group) {
-    Map<PeerId, Long> applied = new HashMap<>();
-    for (NodeRecord node : map.nodes()) {
-      board
-          .report(node.name(), StatusBoard.FRESH)
-          .filter(report -> report.incarnation().equals(node.incarnation()))
-          .flatMap(report -> report.replica(group))
-          .filter(replica -> replica.role() != ReplicaStatus.Role.STOPPED)
-          .ifPresent(
-              replica ->
-                  map.peerOf(group, node.name())
-                      .ifPresent(peer -> applied.put(peer, replica.appliedIndex())));
-    }
-    return applied;
+            applied,
+            full,
+            warming));
   }
 }

@@ -20,7 +20,7 @@ import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.raft.CutCounts;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * Turns an operator's growth request into a command for the meta group: plans it on the newest map,
  * and again if the map has moved on meanwhile. Runs on any node.
  */
-public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaGroupAccess meta)
+public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaClient meta)
     implements GrowthAdmin {
   private static final int REPETITIONS_MAX = 5;
 

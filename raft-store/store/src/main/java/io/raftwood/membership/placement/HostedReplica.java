@@ -1,5 +1,6 @@
 package io.raftwood.membership.placement;
 
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.StateHash;
@@ -12,6 +13,12 @@ public interface HostedReplica {
 
   /** Changes of its group's configuration and leadership. */
   GroupControl control();
+
+  /** Whether it has no foreign rows, and is prepared for its cut if there is one. */
+  boolean isSettled();
+
+  /** The free space of its disk. */
+  DiskSpace space();
 
   /**
    * The hash taken at the barrier with this id, finished or in progress; absent if the replica has

@@ -58,6 +58,7 @@ public final class NodeDepartures {
   private boolean gone(ClusterMap map, NodeRecord node) {
     return map.begunGroups().stream()
         .map(GroupRecord::name)
+        .filter(group -> !groups.isDormant(map, group))
         .allMatch(
             group -> groups.actual(group).filter(actual -> !actual.on(node.raft())).isPresent());
   }

@@ -3,11 +3,14 @@ package io.raftwood.membership.placement;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeChangeResult.Verdict;
+import io.raftwood.cluster.CacheGroup;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
@@ -26,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Turns an operator's request into a command for the meta group: plans it on the newest map,
@@ -60,6 +64,11 @@ public final class OperatorChanges {
     this.catchUp = catchUp;
     this.propose = propose;
     this.handOver = handOver;
+  }
+
+  /** What the plans rest on. */
+  public GroupObserver groups() {
+    return groups;
   }
 
   /** Makes {@code change}; see {@link io.raftwood.admin.ClusterAdmin#change}. */
@@ -143,6 +152,11 @@ public final class OperatorChanges {
         .apply(wish.command(), deadline)
         .thenCompose(
             result ->
+                result instanceof ClusterResult.Accepted && wish.then().isPresent()
+                    ? propose.apply(wish.then().get(), deadline)
+                    : CompletableFuture.completedFuture(result))
+        .thenCompose(
+            result ->
                 result instanceof ClusterResult.EpochMismatch && repetitions > 0
                     ? attempt(change, force, deadline, repetitions - 1)
                     : CompletableFuture.completedFuture(reply(wish, result)));
@@ -151,7 +165,7 @@ public final class OperatorChanges {
   private Optional<String> busy(ClusterMap map, Wish wish) {
     return wish.groups().stream()
         .map(GroupPreference::group)
-        .filter(group -> map.begunGroups().stream().anyMatch(one -> one.name().equals(group)))
+        .filter(group -> wish.then().isEmpty() && !groups.isDormant(map, group))
         .filter(group -> !groups.placed(map, group))
         .findFirst();
   }
@@ -178,8 +192,17 @@ public final class OperatorChanges {
    *
    * @param groups whose voters change
    * @param handsOver whether leadership is to go over at once
+   * @param then ends the epoch of a cache, once {@code command} has placed the next one
    */
-  private record Wish(ClusterCommand command, List<GroupPreference> groups, boolean handsOver) {}
+  private record Wish(
+      ClusterCommand command,
+      List<GroupPreference> groups,
+      boolean handsOver,
+      Optional<ClusterCommand> then) {
+    Wish(ClusterCommand command, List<GroupPreference> groups, boolean handsOver) {
+      this(command, groups, handsOver, Optional.empty());
+    }
+  }
 
   /** Plans on one map. */
   private final class Planning implements NodeChange.Handler<Wish> {
@@ -304,6 +327,52 @@ public final class OperatorChanges {
     @Override
     public Wish table(NodeChange.Table change) {
       return placed(false, planner -> planner.lead(change.firsts()));
+    }
+
+    @Override
+    public Wish abandonCache(NodeChange.AbandonCache change) {
+      CacheGroup cache =
+          map.cache().groups().stream()
+              .filter(group -> group.epoch() > 0)
+              .findFirst()
+              .orElseThrow(() -> new PlanRefusedException("the cache has never started"));
+      if (groups.leader(map, cache.name()).isPresent()) {
+        throw new PlanRefusedException("the cache has a leader: drain or replace the lost nodes");
+      }
+      demandLost(cache, change.lost());
+      PlacementPlan plan = groups.planner(map).restart(cache.name());
+      List<CacheVoter> votes = change.lost().stream().distinct().map(CacheVoter::lost).toList();
+      return new Wish(
+          plan.command(map.epoch()),
+          plan.groups(),
+          false,
+          Optional.of(new CacheRosterCommand.RecordCacheVoters(cache.name(), votes, true)));
+    }
+
+    /** Voters that are only cut off would go on serving, so the operator vouches for each. */
+    private void demandLost(CacheGroup cache, List<String> lost) {
+      Set<String> live = groups.live(map);
+      for (String node : lost) {
+        if (map.node(node).isEmpty()) {
+          throw PlanRefusedException.noNode(node);
+        }
+        if (live.contains(node)) {
+          throw new PlanRefusedException("node " + node + " is up");
+        }
+      }
+      List<String> unnamed =
+          Stream.concat(cache.seated().stream(), cache.next().stream())
+              .filter(map.cache()::present)
+              .map(CacheVoter::node)
+              .filter(node -> !live.contains(node) && !lost.contains(node))
+              .distinct()
+              .toList();
+      if (!unnamed.isEmpty()) {
+        throw new PlanRefusedException(
+            "more voters of the cache are down: start "
+                + String.join(", ", unnamed)
+                + ", or name them as lost too");
+      }
     }
   }
 }

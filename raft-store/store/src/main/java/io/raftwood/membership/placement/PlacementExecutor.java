@@ -3,16 +3,21 @@ package io.raftwood.membership.placement;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +38,7 @@ public final class PlacementExecutor {
   private final GroupObserver groups;
   private final PeerTransport transport;
   private final Optional<LeaderPreference> preference;
+  private final Consumer<ClusterCommand> propose;
   private final CacheVoters seats;
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
@@ -40,7 +46,7 @@ public final class PlacementExecutor {
    * Acts while {@code leadsMeta}, on what {@code directory} and {@code groups} show.
    *
    * @param preference when leadership goes to the first voter; absent = never
-   * @param seats is asked before a cache group's voters change
+   * @param propose proposes to the meta group; does not block and may fail silently
    */
   public PlacementExecutor(
       BooleanSupplier leadsMeta,
@@ -48,9 +54,10 @@ public final class PlacementExecutor {
       GroupObserver groups,
       PeerTransport transport,
       Optional<LeaderPreference> preference,
-      CacheVoters seats) {
+      Consumer<ClusterCommand> propose) {
     this.preference = preference;
-    this.seats = seats;
+    this.propose = propose;
+    this.seats = new CacheVoters(propose);
     this.leadsMeta = leadsMeta;
     this.directory = directory;
     this.groups = groups;
@@ -84,7 +91,7 @@ public final class PlacementExecutor {
   }
 
   private boolean reconcile(ClusterMap map, GroupRecord group) {
-    if (map.sharding().isCloning(group.name())) {
+    if (map.sharding().isCloning(group.name()) || reseats(map, group)) {
       return false;
     }
     Optional<GroupObservation> seen = groups.observe(map, group.name());
@@ -105,6 +112,17 @@ public final class PlacementExecutor {
         new MembershipStepRequest(
             map.clusterId(), group.name(), seen.orElseThrow().actual(), step.get()));
     return true;
+  }
+
+  /** No step is taken towards seats that are no longer the right ones. */
+  private boolean reseats(ClusterMap map, GroupRecord group) {
+    Optional<GroupPreference> due = groups.seatsDue(map, group.name());
+    due.ifPresent(
+        voters -> {
+          LOG.info("placement of {}: its voters are to be {}", group.name(), voters.voters());
+          propose.accept(new PlacementPlan(List.of(), List.of(voters)).command(map.epoch()));
+        });
+    return due.isPresent();
   }
 
   private Optional<MembershipStep> next(ClusterMap map, GroupRecord group, GroupObservation seen) {

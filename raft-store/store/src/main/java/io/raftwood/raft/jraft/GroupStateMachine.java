@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.ApplyProgress;
+import io.raftwood.raft.SplitEvent;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.AppliedEntry;
 import io.raftwood.raft.apply.ReplicaState;

@@ -41,6 +41,38 @@ class PlacementPlannerTest {
   }
 
   @Test
+  void aCacheThatNobodyRunsNeedsNoQuorum() {
+    ClusterMap formed = InitialPlacement.of(Formations.of(5, 1));
+    ClusterMap map =
+        new ClusterMap(
+            formed.clusterId(),
+            2,
+            formed.nodes(),
+            new PlacementRules(formed).placed(List.of(wish("data-0", "n3", "n4", "n1"))),
+            formed.cache());
+    Set<String> live = Set.of("n3", "n4", "n5");
+
+    refused(
+        () -> new PlacementPlanner(map, live).drain("n1", false), "cache-0 would lose", "--lost");
+    assertThat(
+            new PlacementPlanner(map, new Liveness(live, Set.of(), Set.of("cache-0"), true))
+                .drain("n1", false)
+                .groups())
+        .contains(wish("data-0", "n3", "n4", "n5"));
+  }
+
+  @Test
+  void aMoveToNodesThatWereLostMeanwhileCanBeTakenBack() {
+    Liveness oldVotersLead = new Liveness(Set.of("n1", "n4"), Set.of("data-0"), Set.of(), false);
+
+    assertThat(
+            new PlacementPlanner(FOUR, oldVotersLead)
+                .place("data-0", List.of("n1", "n4"), true)
+                .groups())
+        .containsExactly(wish("data-0", "n1", "n4"));
+  }
+
+  @Test
   void aDrainWithoutAHeirShrinksOnlyByForce() {
     refused(() -> planner(THREE).drain("n2", false), "no other node can take n2's replica", "2");
     assertThat(planner(THREE).drain("n2", true).groups())

@@ -52,12 +52,7 @@ class PlacementExecutorTest {
   private final GroupObserver groups = new GroupObserver(directory, board);
   private final PlacementExecutor executor =
       new PlacementExecutor(
-          () -> leadsMeta,
-          directory,
-          groups,
-          transport(),
-          Optional.empty(),
-          new CacheVoters(told::add));
+          () -> leadsMeta, directory, groups, transport(), Optional.empty(), told::add);
 
   PlacementExecutorTest() {
     directory.offer(MAP);

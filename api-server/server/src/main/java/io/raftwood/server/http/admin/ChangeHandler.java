@@ -47,6 +47,7 @@ public final class ChangeHandler {
     add(routes, "leader/balance", call -> new NodeChange.BalanceLeaders());
     add(routes, "groups/spread", call -> new NodeChange.Spread());
     add(routes, "groups/place", ChangeHandler::place);
+    add(routes, "cache/abandon", call -> new NodeChange.AbandonCache(nodes(call, "lost")));
     routes.add(
         new Route(
             "/admin/table/apply",
@@ -88,12 +89,16 @@ public final class ChangeHandler {
   }
 
   private static NodeChange place(ApiExchange call) {
-    String voters = required(call, "voters");
-    if (!voters.matches("[A-Za-z0-9_.,-]{1,1024}")) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "voters");
+    List<String> voters = nodes(call, "voters");
+    return new NodeChange.AssignVoters(required(call, "group"), voters, false);
+  }
+
+  private static List<String> nodes(ApiExchange call, String name) {
+    String nodes = required(call, name);
+    if (!nodes.matches("[A-Za-z0-9_.,-]{1,1024}")) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
     }
-    return new NodeChange.AssignVoters(
-        required(call, "group"), List.of(voters.split(",", -1)), false);
+    return List.of(nodes.split(",", -1));
   }
 
   private static String address(ApiExchange call, String name) {

@@ -1,5 +1,10 @@
-package io.raftwood.server.replica;
+package io.raftwood.membership.control;
 
+import java.util.function.Function;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.HostedReplicas;
+import io.raftwood.membership.meta.MetaClient;
+import io.raftwood.raft.RaftGroup;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupSplit;
@@ -17,8 +22,7 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.jraft.JRaftGroup;
-import io.raftwood.raft.jraft.SplitEvent;
+import io.raftwood.raft.SplitEvent;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,43 +37,43 @@ import org.slf4j.LoggerFactory;
  * that lead here. Each step follows from the map and the group's state and can be repeated, so any
  * new leader can continue. For one thread.
  */
-public final class SplitDriver {
+final class SplitDriver {
   private static final Logger LOG = LoggerFactory.getLogger(SplitDriver.class);
   private static final Duration STEP_TIME = Duration.ofSeconds(5);
 
   private final ClusterDirectory cluster;
-  private final ReplicaHost replicas;
+  private final HostedReplicas replicas;
   private final GroupObserver groups;
-  private final MetaGroupAccess meta;
-  private final SnapshotRequests snapshots;
+  private final MetaClient meta;
+  private final Function<String, CompletableFuture<?>> snapshot;
   private final Runnable report;
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-  /** {@code report} tells the other nodes at once which groups lead here. */
-  public SplitDriver(
+  SplitDriver(
       ClusterDirectory cluster,
-      ReplicaHost replicas,
+      HostedReplicas replicas,
       GroupObserver groups,
-      MetaGroupAccess meta,
-      SnapshotRequests snapshots,
+      MetaClient meta,
+      Function<String, CompletableFuture<?>> snapshot,
       Runnable report) {
     this.cluster = cluster;
     this.replicas = replicas;
     this.groups = groups;
     this.meta = meta;
-    this.snapshots = snapshots;
+    this.snapshot = snapshot;
     this.report = report;
   }
 
   /** Begins at most one step for each group; does not block. */
-  public void tick() {
+  void tick() {
     ClusterMap map = cluster.map().orElseThrow();
-    for (JRaftGroup replica : replicas.replicas()) {
+    for (HostedReplica hosted : replicas.hosted()) {
+ RaftGroup replica = hosted.group();
       if (replica.leads()
           && Feature.SPLITS.isEnabledAt(replica.level())
           && !busy.contains(replica.group())) {
         try {
-          drive(map, replica);
+          drive(map, hosted);
         } catch (TabletClosedException e) {
           // The replica has stopped meanwhile.
         }
@@ -77,25 +81,27 @@ public final class SplitDriver {
     }
   }
 
-  private void drive(ClusterMap map, JRaftGroup replica) {
+  private void drive(ClusterMap map, HostedReplica hosted) {
+ RaftGroup replica = hosted.group();
     Ownership own = replica.ownership();
     Optional<GroupSplit> pending = map.sharding().pending();
     if (pending.filter(split -> split.child().equals(replica.group())).isPresent()) {
       finish(replica, pending.get());
     } else if (pending.filter(split -> split.parent().equals(replica.group())).isPresent()) {
       if (own.epoch() == map.sharding().slotEpochOf(replica.group())) {
-        advance(map, replica, pending.get());
+        advance(map, hosted, pending.get());
       }
     } else if (own.isPreparing()) {
       cancel(replica);
     }
   }
 
-  private void advance(ClusterMap map, JRaftGroup parent, GroupSplit split) {
+  private void advance(ClusterMap map, HostedReplica hosted, GroupSplit split) {
+ RaftGroup parent = hosted.group();
     Ownership own = parent.ownership();
     SlotRule rule = map.sharding().rule();
     if (own.cut() != split.cut() || !own.rule().equals(rule)) {
-      if (own.isPreparing() || parent.isSettled()) {
+      if (own.isPreparing() || hosted.isSettled()) {
         SplitEvent.BEGUN.log(split.parent(), split.child());
         SlotRange slots = map.group(split.parent()).orElseThrow().slots();
         run(
@@ -105,7 +111,7 @@ public final class SplitDriver {
                 new KernelCommand.PrepareSplit(
                     slots, rule, map.sharding().slotEpochOf(split.parent()), split.cut())));
       }
-    } else if (split.stage() == GroupSplit.Stage.CLONING && canClone(parent)) {
+    } else if (split.stage() == GroupSplit.Stage.CLONING && canClone(hosted)) {
       SplitEvent.CLONING.log(split.parent(), split.child());
       run(
           parent,
@@ -113,14 +119,13 @@ public final class SplitDriver {
               parent,
               new KernelCommand.Split(
                   split.child(), split.cut(), rule, split.slotEpoch(), split.founders())));
-    } else if (canClone(parent) && groups.healthy(map, split.parent())) {
+    } else if (canClone(hosted) && groups.healthy(map, split.parent())) {
       SplitEvent.PREPARED.log(split.parent(), split.child());
       // Clients wait while the seed is flushed and its files are hashed; a snapshot does most of
       // both before.
       run(
           parent,
-          snapshots
-              .take(Optional.of(split.parent()), JobProgress.whileAdvancing(STEP_TIME))
+          snapshot.apply(split.parent())
               .thenCompose(
                   taken ->
                       tell(
@@ -130,11 +135,11 @@ public final class SplitDriver {
   }
 
   /** A seed that finds no disk space is a fault, and would be one on all founders at once. */
-  private static boolean canClone(JRaftGroup parent) {
-    return parent.isSettled() && !parent.gate().space().atMost(DiskSpace.FULL);
+  private static boolean canClone(HostedReplica parent) {
+    return parent.isSettled() && !parent.space().atMost(DiskSpace.FULL);
   }
 
-  private void finish(JRaftGroup child, GroupSplit split) {
+  private void finish(RaftGroup child, GroupSplit split) {
     report.run();
     SplitEvent.ELECTED.log(split.parent(), split.child());
     run(
@@ -144,7 +149,7 @@ public final class SplitDriver {
   }
 
   /** Catches up with the meta group first: this node's map may be too old to have the split. */
-  private void cancel(JRaftGroup replica) {
+  private void cancel(RaftGroup replica) {
     Ownership own = replica.ownership();
     KernelCommand cancel =
         new KernelCommand.PrepareSplit(own.slots(), own.rule(), own.epoch(), Ownership.NO_CUT);
@@ -166,7 +171,7 @@ public final class SplitDriver {
         .isPresent();
   }
 
-  private static CompletableFuture<Committed> propose(JRaftGroup replica, KernelCommand command) {
+  private static CompletableFuture<Committed> propose(RaftGroup replica, KernelCommand command) {
     return replica.propose(command.toCommand(), Deadline.after(STEP_TIME));
   }
 
@@ -177,7 +182,7 @@ public final class SplitDriver {
         .thenCompose(result -> meta.catchUp(deadline));
   }
 
-  private void run(JRaftGroup replica, CompletableFuture<?> step) {
+  private void run(RaftGroup replica, CompletableFuture<?> step) {
     busy.add(replica.group());
     step.whenComplete(
         (done, failure) -> {

@@ -1,6 +1,5 @@
-package io.raftwood.raft.jraft;
+package io.raftwood.raft;
 
-import io.raftwood.raft.TestFault;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

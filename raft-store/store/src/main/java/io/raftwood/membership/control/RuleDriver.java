@@ -1,5 +1,11 @@
-package io.raftwood.server.member;
+package io.raftwood.membership.control;
 
+import java.util.function.Consumer;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.HostedReplicas;
+import io.raftwood.membership.meta.MetaClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -20,7 +26,6 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.routing.RequestRouter;
-import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -44,36 +49,53 @@ public final class RuleDriver {
   private static final long LINGER_MILLIS = 300;
 
   private final ClusterDirectory cluster;
-  private final ReplicaHost replicas;
-  private final MetaGroupAccess meta;
-  private final RequestRouter router;
+  private final HostedReplicas replicas;
+  private final MetaClient meta;
+  private final Reader reader;
   private final Executor longQueries;
-  private final NodeLevels levels;
+  private final Levels levels;
   private final boolean strict;
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
   private boolean decided;
 
+  /** Reads from any group. */
+  public interface Reader {
+    CompletableFuture<Replicated<Bytes>> read(String group, Query query, RequestOptions options);
+  }
+
+  /** What this node knows of the cluster's feature level. */
+  public interface Levels {
+    /** The cluster's level: every member reads it. Cheap. */
+    int level();
+
+    /** The cluster's level, or the higher one that a node which has just started expects. */
+    int likelyLevel();
+
+    /** Whether this process has just founded the cluster, which has {@code level} or is about to. */
+    boolean hasJustFounded(int level);
+  }
+
   /** A cluster that this node founds gets hash tags unless the node is {@code strict}. */
   public RuleDriver(
       ClusterDirectory cluster,
-      ReplicaHost replicas,
-      MetaGroupAccess meta,
-      RequestRouter router,
+      HostedReplicas replicas,
+      MetaClient meta,
+      Reader reader,
       Executor longQueries,
-      NodeLevels levels,
+      Levels levels,
       boolean strict) {
     this.cluster = cluster;
     this.replicas = replicas;
     this.meta = meta;
-    this.router = router;
+    this.reader = reader;
     this.longQueries = longQueries;
     this.levels = levels;
     this.strict = strict;
   }
 
-  /** Acts at each of the node's ticks, and at once on a new map: requests wait for its groups. */
-  public void start(NodeMembership membership, Executor ticker) {
-    membership.alsoTick(this::tick);
+  /** Acts at each of the {@code ticks}, and at once on a new map: requests wait for its groups. */
+  public void start(Consumer<Runnable> ticks, Executor ticker) {
+    ticks.accept(this::tick);
     cluster.onChange(
         map -> {
           expect();
@@ -108,7 +130,7 @@ public final class RuleDriver {
     }
     for (GroupRecord group : map.dataGroups()) {
       replicas
-          .find(group.name())
+          .hosted(group.name()).map(HostedReplica::group)
           .filter(replica -> replica.leads() && replica.ownership().epoch() < change.slotEpoch())
           .ifPresent(replica -> adopt(replica, group, map.sharding()));
     }
@@ -169,7 +191,7 @@ public final class RuleDriver {
             Deadline.after(STEP_TIME),
             Optional.empty(),
             longQueries);
-    return router
+    return reader
         .read(group.name(), query.toQuery(), options)
         .thenApply(done -> RuleCheck.Page.LAYOUT.decode(done.value()))
         .thenComposeAsync(

@@ -1,0 +1,90 @@
+package io.raftwood.cluster.placement;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.formation.MetaVoters;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the voters of the meta group. It starts from those that really vote, so a node that goes
+ * down before its promotion loses its seat, and nothing waits for it. Pure.
+ *
+ * @param live the nodes whose replica of the meta group runs
+ * @param voting the nodes that vote in the meta group now
+ * @param dataVoters the nodes that vote in a data group, and are meant to
+ */
+public record MetaSeats(
+    ClusterMap map, Set<String> live, Set<String> voting, Set<String> dataVoters) {
+  /** The nodes that should vote; empty if none can. */
+  public List<String> voters() {
+    List<String> wanted = map.group(ClusterMap.META_GROUP).orElseThrow().voters();
+    List<NodeRecord> staying =
+        map.nodes().stream().filter(node -> node.standing() != MemberState.LEAVING).toList();
+    List<String> voters =
+        new ArrayList<>(
+            Stream.concat(wanted.stream(), staying.stream().map(NodeRecord::name))
+                .distinct()
+                .filter(voting::contains)
+                .limit(MetaVoters.MAX)
+                .toList());
+    List<String> candidates =
+        new ArrayList<>(
+            staying.stream()
+                .filter(NodeRecord::takesReplicas)
+                .map(NodeRecord::name)
+                .filter(node -> live.contains(node) && !voters.contains(node))
+                .sorted(
+                    Comparator.comparing((String node) -> !dataVoters.contains(node))
+                        .thenComparing(node -> !wanted.contains(node)))
+                .toList());
+    // In an order that the choice does not change; those that are down go first.
+    for (String voter :
+        voters.stream()
+            .sorted(
+                Comparator.<String, Boolean>comparing(live::contains).thenComparing(name -> name))
+            .toList()) {
+      if (givesWay(voter) && votesInData(candidates, 1)) {
+        voters.remove(voter);
+        voters.add(candidates.remove(0));
+      }
+    }
+    for (int more = seatsToFill(voters, candidates); more > 0; ) {
+      voters.addAll(candidates.subList(0, more));
+      candidates.subList(0, more).clear();
+      more = seatsToFill(voters, candidates);
+    }
+    return voters;
+  }
+
+  private boolean givesWay(String voter) {
+    return map.node(voter).orElseThrow().standing() == MemberState.DRAINING
+        || !live.contains(voter)
+            && map.dataGroups().stream().map(GroupRecord::voters).noneMatch(v -> v.contains(voter));
+  }
+
+  /**
+   * One more voter raises the quorum of an odd number of voters, and so makes the group depend on
+   * the newcomer. It does not raise that of an even number.
+   */
+  private int seatsToFill(List<String> voters, List<String> candidates) {
+    if (voters.size() == MetaVoters.MAX || candidates.isEmpty()) {
+      return 0;
+    }
+    boolean allUp = live.containsAll(voters);
+    if (voters.size() % 2 == 0 || allUp && votesInData(candidates, 1)) {
+      return 1;
+    }
+    boolean toFive = voters.size() == MetaVoters.MAX - 2 && candidates.size() >= 2;
+    return toFive && (allUp || votesInData(candidates, 2)) ? 2 : 0;
+  }
+
+  private boolean votesInData(List<String> candidates, int count) {
+    return candidates.size() >= count && dataVoters.containsAll(candidates.subList(0, count));
+  }
+}
