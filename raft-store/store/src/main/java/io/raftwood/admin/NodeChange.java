@@ -126,9 +126,10 @@ public sealed interface NodeChange {
   /**
    * Gives up the content of a cache that has no leader, and has it start anew on other nodes.
    *
+   * @param epoch the one to end; nothing is done if it has ended
    * @param lost all its voters that are down
    */
-  record AbandonCache(List<String> lost) implements NodeChange {
+  record AbandonCache(long epoch, List<String> lost) implements NodeChange {
     public AbandonCache {
       lost = List.copyOf(lost);
     }

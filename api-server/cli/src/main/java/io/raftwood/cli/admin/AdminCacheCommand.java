@@ -86,7 +86,7 @@ final class AdminCacheCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.FAILED, "the cache has never started; see 'raftwood admin status'");
     }
-    Runnable reset = lost == null ? emptying(asked, epoch) : abandoning(calls, lost);
+    Runnable reset = lost == null ? emptying(asked, epoch) : abandoning(calls, epoch, lost);
     err.println(describe(status) + ". All its content will be lost.");
     if (!yes && !Confirmation.isGiven("reset", streams, err)) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the cache was not reset");
@@ -121,8 +121,12 @@ final class AdminCacheCommand implements Callable<Integer> {
   }
 
   /** Checks that the cache can start anew without {@code lost}, and returns what has it do so. */
-  private static Runnable abandoning(ApiClient calls, List<String> lost) {
-    String change = "cache/abandon?" + PlacementClient.parameter("lost", String.join(",", lost));
+  private static Runnable abandoning(ApiClient calls, long epoch, List<String> lost) {
+    String change =
+        "cache/abandon?epoch="
+            + epoch
+            + "&"
+            + PlacementClient.parameter("lost", String.join(",", lost));
     calls.get("/admin/plan/" + change);
     return () -> calls.post("/admin/" + change, Bytes.EMPTY);
   }

@@ -48,6 +48,10 @@ class LostNodesTest {
           .contains("n4 is up");
       assertThat(commands.run("admin cache reset --yes --lost n2,n3").ok())
           .contains("epoch 2, led by");
+      assertThat(status(0, "/admin/cache/abandon?epoch=1&lost=n2,n3")).as("a retry").isEqualTo(200);
+      assertThat(status(0, "/admin/cache/abandon?epoch=2&lost=n2,n3"))
+          .as("a live cache")
+          .isEqualTo(409);
       commands.run("admin nodes remove n2 --wait").ok();
       commands.run("admin nodes remove n3 --wait").ok();
 

@@ -64,7 +64,7 @@ final class CacheReplicas {
       boolean wanted =
           group.epoch() > 0
               && record.isPresent()
-              && record.get().runsOn(self, memory.raft(group.name()).hasReplica());
+              && record.get().runsOn(self, memory.raft(group.name()).hasWholeReplica());
       if (wanted && !awaitsSpace && !running.contains(group.name())) {
         start(map, group, own.get());
       }

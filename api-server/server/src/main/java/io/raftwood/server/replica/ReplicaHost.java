@@ -161,7 +161,7 @@ public final class ReplicaHost
       boolean data = !CacheRoster.names(group.name());
       if (data
           && !running.containsKey(group.name())
-          && group.runsOn(self, directoryOf(group.name()).hasReplica())
+          && group.runsOn(self, directoryOf(group.name()).hasWholeReplica())
           && !awaitsSeed(group)) {
         start(group.name(), joined);
       }

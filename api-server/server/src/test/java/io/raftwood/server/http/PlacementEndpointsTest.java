@@ -38,7 +38,7 @@ class PlacementEndpointsTest {
             "nodes/replace?node=n1&by=n2",
             "leader/transfer?group=data-0&node=n2",
             "leader/balance",
-            "cache/abandon?lost=n1,n2",
+            "cache/abandon?epoch=3&lost=n1,n2",
             "groups/spread")) {
       assertThat(server.ask("POST", "/admin/" + path).status()).as(path).isEqualTo(200);
     }
@@ -51,7 +51,7 @@ class PlacementEndpointsTest {
             "Replace[old=n1, next=n2]",
             "Lead[group=data-0, node=n2]",
             "BalanceLeaders[]",
-            "AbandonCache[lost=[n1, n2]]",
+            "AbandonCache[epoch=3, lost=[n1, n2]]",
             "Spread[]");
     assertThat(server.ask("GET", "/admin/nodes/drain?node=n1").status()).isEqualTo(405);
   }

@@ -49,7 +49,9 @@ public record GroupObserver(
    */
   public boolean settled(ClusterMap map, String group) {
     if (isDormant(map, group)) {
-      return !cacheEnabled;
+      // One that can start is about to.
+      return !cacheEnabled
+          || map.cache().founders(map.group(group).orElseThrow().voters()).isEmpty();
     }
     return map.group(group)
             .flatMap(
@@ -64,9 +66,14 @@ public record GroupObserver(
   boolean isDormant(ClusterMap map, String group) {
     return map.cache()
         .group(group)
-        .filter(cache -> map.cache().lost(cache) || !cacheEnabled)
+        .filter(cache -> map.cache().lost(cache) || !cacheEnabled && !runsAnywhere(map, group))
         .filter(cache -> leader(map, group).isEmpty())
         .isPresent();
+  }
+
+  private boolean runsAnywhere(ClusterMap map, String group) {
+    return map.nodes().stream()
+        .anyMatch(node -> report(node).flatMap(fresh -> fresh.replica(group)).isPresent());
   }
 
   /** The other voters that {@code group} should get, if it is the meta group. */
@@ -153,7 +160,8 @@ public record GroupObserver(
         dormant.add(group.name());
       }
     }
-    boolean cacheOff = !cacheEnabled && !dormant.isEmpty();
+    boolean cacheOff =
+        !cacheEnabled && !dormant.isEmpty() && Feature.CHOSEN_SEATS.isEnabledAt(level.getAsInt());
     return new PlacementPlanner(map, new Liveness(live(map), committing, dormant, cacheOff));
   }
 

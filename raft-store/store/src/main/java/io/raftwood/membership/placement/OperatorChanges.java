@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Turns an operator's request into a command for the meta group: plans it on the newest map,
@@ -331,48 +330,18 @@ public final class OperatorChanges {
 
     @Override
     public Wish abandonCache(NodeChange.AbandonCache change) {
-      CacheGroup cache =
-          map.cache().groups().stream()
-              .filter(group -> group.epoch() > 0)
-              .findFirst()
-              .orElseThrow(() -> new PlanRefusedException("the cache has never started"));
-      if (groups.leader(map, cache.name()).isPresent()) {
-        throw new PlanRefusedException("the cache has a leader: drain or replace the lost nodes");
-      }
-      demandLost(cache, change.lost());
-      PlacementPlan plan = groups.planner(map).restart(cache.name());
+      Optional<CacheGroup> cache = new CacheAbandonment(map, groups, change).epochToEnd();
+      PlacementPlan plan =
+          cache
+              .map(ending -> groups.planner(map).restart(ending.name()))
+              .orElse(new PlacementPlan(List.of(), List.of()));
       List<CacheVoter> votes = change.lost().stream().distinct().map(CacheVoter::lost).toList();
       return new Wish(
           plan.command(map.epoch()),
           plan.groups(),
           false,
-          Optional.of(new CacheRosterCommand.RecordCacheVoters(cache.name(), votes, true)));
-    }
-
-    /** Voters that are only cut off would go on serving, so the operator vouches for each. */
-    private void demandLost(CacheGroup cache, List<String> lost) {
-      Set<String> live = groups.live(map);
-      for (String node : lost) {
-        if (map.node(node).isEmpty()) {
-          throw PlanRefusedException.noNode(node);
-        }
-        if (live.contains(node)) {
-          throw new PlanRefusedException("node " + node + " is up");
-        }
-      }
-      List<String> unnamed =
-          Stream.concat(cache.seated().stream(), cache.next().stream())
-              .filter(map.cache()::present)
-              .map(CacheVoter::node)
-              .filter(node -> !live.contains(node) && !lost.contains(node))
-              .distinct()
-              .toList();
-      if (!unnamed.isEmpty()) {
-        throw new PlanRefusedException(
-            "more voters of the cache are down: start "
-                + String.join(", ", unnamed)
-                + ", or name them as lost too");
-      }
+          cache.map(
+              ending -> new CacheRosterCommand.RecordCacheVoters(ending.name(), votes, true)));
     }
   }
 }

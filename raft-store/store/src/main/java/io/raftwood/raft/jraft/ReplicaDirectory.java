@@ -126,6 +126,11 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
     return Files.isDirectory(log()) || isRetiring();
   }
 
+  /** Whether a replica is here whose retirement has not begun. */
+  public boolean hasWholeReplica() {
+    return hasReplica() && !isRetiring();
+  }
+
   /** Whether a replica was retired here: the next one must not found its group again. */
   public boolean wasRetired() {
     return Files.exists(path.resolve(RETIRED)) || isRetiring();

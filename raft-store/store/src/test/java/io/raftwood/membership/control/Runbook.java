@@ -135,11 +135,12 @@ record Runbook(World world, Operator operator) {
     }
     ModelProcess node = operator.endpoint();
     CacheOutage outage = new CacheOutage(node.directory, node.groups.board(), world::nanos);
-    if (outage.resetObstacle(outage.group().orElseThrow().epoch()).isEmpty()) {
+    long epoch = outage.group().orElseThrow().epoch();
+    if (outage.resetObstacle(epoch).isEmpty()) {
       world.note("admin cache reset");
       world.nodes.forEach(one -> one.member().ifPresent(ModelProcess::resetCache));
     } else if (!world.scenario.has(Scenario.Defect.NO_LOST_OPTION)) {
-      succeed(() -> operator.send(new NodeChange.AbandonCache(lost()), false));
+      succeed(() -> operator.send(new NodeChange.AbandonCache(epoch, lost()), false));
     }
     await("cache reset", this::cacheHasLeader);
     world.network.run(CALM);

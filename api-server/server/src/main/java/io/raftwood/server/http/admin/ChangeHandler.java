@@ -47,7 +47,12 @@ public final class ChangeHandler {
     add(routes, "leader/balance", call -> new NodeChange.BalanceLeaders());
     add(routes, "groups/spread", call -> new NodeChange.Spread());
     add(routes, "groups/place", ChangeHandler::place);
-    add(routes, "cache/abandon", call -> new NodeChange.AbandonCache(nodes(call, "lost")));
+    add(
+        routes,
+        "cache/abandon",
+        call ->
+            new NodeChange.AbandonCache(
+                AdminParameters.number(call, "epoch", Long.MAX_VALUE), nodes(call, "lost")));
     routes.add(
         new Route(
             "/admin/table/apply",
