@@ -53,7 +53,8 @@ public final class ProcessCluster implements Cluster {
     return start(spec, directory, PackagedProgram.javaOptions(), ports);
   }
 
-  private static ProcessCluster start(
+  /** Starts a cluster of some build at the given ports of HTTP and Raft for each node. */
+  public static ProcessCluster start(
       ClusterSpec spec, Path directory, List<String> program, List<Integer> ports)
       throws IOException {
     SharedCluster.stop();

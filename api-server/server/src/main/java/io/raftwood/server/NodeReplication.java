@@ -7,6 +7,7 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.control.RuleDriver;
 import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.StoredLocalNode;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.membership.report.GroupDiskSpace;
@@ -140,6 +141,7 @@ final class NodeReplication implements AutoCloseable {
             exits,
             config.cluster().levelRaiseDelay(),
             () -> membership.meta().users().confirmed());
+    runtime.identify(new StoredLocalNode(data, cluster, levels::level));
     membership.serve(levels.newcomers());
     membership.alsoTick(levels::tick);
     membership.alsoTick(lag::tick);

@@ -154,6 +154,8 @@ public enum Feature {
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8),
 
+  /** Every request between nodes names its cluster, and the node that it is meant for. */
+  PEER_IDENTITY(9),
   /** An import can continue a key that clients have emptied, and names what it does not store. */
   CONTINUED_IMPORTS(9),
   /** The leader of the meta group chooses its voters, and those of a cache that is switched off. */

@@ -5,6 +5,7 @@ import io.raftwood.change.SharedBudget;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
+import io.raftwood.membership.join.StoredLocalNode;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.FaultHandler;
@@ -90,6 +91,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         new StoredSplits(data.path().resolve(ServerNode.RAFT), tablets, replicas.seeds().stored());
     facts = look();
     facts.map().ifPresent(known::offer);
+    runtime.identify(new StoredLocalNode(data, known, data::level));
     try {
       runtime.start();
     } catch (IllegalStateException e) {

@@ -4,6 +4,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.peer.RefusalLog;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.OpenConnections;
 import io.raftwood.tls.TlsIdentity;

@@ -10,6 +10,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.peer.identity.IdentityCheck;
 import io.raftwood.peer.tls.PeerTls;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.patch.PeerClient;
@@ -39,6 +40,7 @@ public final class BoltTransport implements PeerTransport {
 
   private final NodeAddress self;
   private final PeerServices services;
+  private final IdentityCheck identities;
   private final PeerClient client = new PeerClient();
   private final ExecutorService dialer =
       Daemons.pool("peer-dial", DIAL_THREADS, new ArrayBlockingQueue<>(DIAL_QUEUE));
@@ -46,9 +48,14 @@ public final class BoltTransport implements PeerTransport {
 
   /** Calls to {@code self} are served by {@code services} without the network. */
   public BoltTransport(NodeAddress self, PeerServices services, Optional<PeerTls> tls) {
+    this.identities = new IdentityCheck(self);
     this.self = self;
     this.services = services;
     tls.ifPresent(client::secure);
+  }
+
+  IdentityCheck identities() {
+    return identities;
   }
 
   public void start() {
@@ -129,7 +136,8 @@ public final class BoltTransport implements PeerTransport {
     PendingRequest(NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
       this.address = address;
       this.kind = kind;
-      this.request = new PeerFrame.Request(kind.tag(), request);
+      this.request =
+          new PeerFrame.Request(identities.wireTag(kind), identities.header(address), request);
       this.deadline = Deadline.after(Duration.ofMillis(Math.max(1, timeout.toMillis())));
     }
 
@@ -172,13 +180,29 @@ public final class BoltTransport implements PeerTransport {
 
     @Override
     public void onResponse(Object result) {
-      try {
-        reply.complete(unwrap((PeerFrame.Response) result));
-      } catch (PeerException e) {
-        reply.completeExceptionally(e);
-      } catch (ClassCastException e) {
+      if (!(result instanceof PeerFrame.Response response)) {
         fail("sent an unexpected response", true);
+      } else if (response.failed()) {
+        failedThere(response.status(), Bytes.wrap(response.content()).toUtf8());
+      } else {
+        reply.complete(Bytes.wrap(response.content()));
       }
+    }
+
+    private void failedThere(PeerFrame.Status status, String text) {
+      if (status == PeerFrame.Status.MISADDRESSED) {
+        metStranger(text);
+      } else if (IdentityCheck.isFromOldBuild(request.kind(), text)) {
+        metStranger("its build is too old for this cluster");
+      } else {
+        reply.completeExceptionally(new PeerException(text, true));
+      }
+    }
+
+    /** To the caller that is a node which is down. */
+    private void metStranger(String why) {
+      identities.metStranger(address, why);
+      fail(why, false);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.peer.identity.LocalNode;
 import io.raftwood.peer.tls.PeerTls;
 import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.PeerChanges;
@@ -90,8 +91,8 @@ public final class JRaftRuntime implements AutoCloseable {
     this.address = address;
     this.tls = tls;
     raftExecutor = JRaftUtils.createExecutor("raft-rpc-", RAFT_RPC_THREADS);
-    server = newServer(address);
     transport = new BoltTransport(address, services, tls);
+    server = newServer(address);
     services.register(PeerMessageKind.TRANSFER_ANNOUNCEMENT, TransferAnnouncement.service(guard));
     services.register(PeerMessageKind.WALL_CLOCK, WallClocks.service(System::currentTimeMillis));
   }
@@ -108,7 +109,7 @@ public final class JRaftRuntime implements AutoCloseable {
             bolt.option(
                 BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER,
                 new FrontHandlers(known::accepting)));
-    bolt.registerUserProcessor(new PeerProcessor(services));
+    bolt.registerUserProcessor(new PeerProcessor(services, transport.identities()));
     bolt.addConnectionEventProcessor(ConnectionEventType.CONNECT, this::connected);
     BoltRpcServer raft = new BoltRpcServer(bolt);
     raft.registerProcessor(new AppendProcessor(raftExecutor, guard, appendThreads));
@@ -145,6 +146,11 @@ public final class JRaftRuntime implements AutoCloseable {
     NodeManager.getInstance().addAddress(endpoint());
     transport.start();
     started.set(true);
+  }
+
+  /** Has requests name {@code node}, and refuses those for others; before {@link #start}. */
+  public void identify(LocalNode node) {
+    transport.identities().identify(node);
   }
 
   /** Serves messages of {@code kind} from now on. */

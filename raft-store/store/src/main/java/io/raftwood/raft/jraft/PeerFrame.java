@@ -17,16 +17,26 @@ final class PeerFrame {
    */
   static final class Request {
     private final int kind;
+    private final Bytes header;
     private Bytes content;
 
-    /** A request of {@code kind}, a {@link io.raftwood.peer.PeerMessageKind} tag. */
-    Request(int kind, Bytes content) {
+    /**
+     * A request of {@code kind}, the tag on the wire.
+     *
+     * @param header travels in Bolt's header, which builds up to 1.2.0 ignore
+     */
+    Request(int kind, Bytes header, Bytes content) {
       this.kind = kind;
+      this.header = header;
       this.content = content;
     }
 
     int kind() {
       return kind;
+    }
+
+    Bytes header() {
+      return header;
     }
 
     /** The message; to be called once. */
@@ -40,7 +50,21 @@ final class PeerFrame {
   /**
    * A reply.
    *
-   * @param failed whether {@code content} is an error text
+   * @param content the message if it is done, else an error text
    */
-  record Response(boolean failed, byte[] content) {}
+  record Response(Status status, byte[] content) {
+    boolean failed() {
+      return status != Status.DONE;
+    }
+  }
+
+  /**
+   * How a request ended. Builds up to 1.2.0 know only the first two, and read any other as failed.
+   */
+  enum Status {
+    DONE,
+    FAILED,
+    /** The receiver is not the node that was meant, and no service has seen the request. */
+    MISADDRESSED
+  }
 }

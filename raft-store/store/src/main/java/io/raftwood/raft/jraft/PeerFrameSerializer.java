@@ -11,13 +11,16 @@ import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
 import com.alipay.remoting.serialization.SerializerManager;
 import io.raftwood.bytes.Bytes;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * The serializer of peer frames: one byte (kind, or failed), then the content. Bolt retains its
+ * The serializer of peer frames: one byte (kind, or status), then the content. Bolt retains its
  * commands for a while, so content that is no longer needed is dropped: it may be large.
  */
 public final class PeerFrameSerializer implements CustomSerializer {
   private static final byte[] NOTHING = new byte[0];
+  private static final List<PeerFrame.Status> STATUSES =
+      List.of(PeerFrame.Status.DONE, PeerFrame.Status.FAILED, PeerFrame.Status.MISADDRESSED);
 
   /** Has Bolt write and read frames by this class, and no other objects, in the whole process. */
   public static void install() {
@@ -29,7 +32,12 @@ public final class PeerFrameSerializer implements CustomSerializer {
 
   @Override
   public <T extends RequestCommand> boolean serializeHeader(T request, InvokeContext context) {
-    return false;
+    request.setHeader(frameOf(request).header().unsafeArray());
+    return true;
+  }
+
+  private static PeerFrame.Request frameOf(RequestCommand request) {
+    return (PeerFrame.Request) ((RpcRequestCommand) request).getRequestObject();
   }
 
   @Override
@@ -49,8 +57,7 @@ public final class PeerFrameSerializer implements CustomSerializer {
 
   @Override
   public <T extends RequestCommand> boolean serializeContent(T request, InvokeContext context) {
-    PeerFrame.Request frame =
-        (PeerFrame.Request) ((RpcRequestCommand) (RequestCommand) request).getRequestObject();
+    PeerFrame.Request frame = frameOf(request);
     request.setContent(prefixed(frame.kind(), frame.takeContent().unsafeArray()));
     return true;
   }
@@ -59,7 +66,7 @@ public final class PeerFrameSerializer implements CustomSerializer {
   public <T extends ResponseCommand> boolean serializeContent(T response) {
     RpcResponseCommand command = (RpcResponseCommand) (ResponseCommand) response;
     PeerFrame.Response frame = (PeerFrame.Response) command.getResponseObject();
-    response.setContent(prefixed(frame.failed() ? 1 : 0, frame.content()));
+    response.setContent(prefixed(STATUSES.indexOf(frame.status()), frame.content()));
     command.setResponseObject(null);
     return true;
   }
@@ -68,8 +75,9 @@ public final class PeerFrameSerializer implements CustomSerializer {
   public <T extends RequestCommand> boolean deserializeContent(T request)
       throws DeserializationException {
     byte[] content = checked(request.getContent());
+    Bytes header = request.getHeader() == null ? Bytes.EMPTY : Bytes.wrap(request.getHeader());
     ((RpcRequestCommand) (RequestCommand) request)
-        .setRequestObject(new PeerFrame.Request(kind(content), Bytes.wrap(tail(content))));
+        .setRequestObject(new PeerFrame.Request(kind(content), header, Bytes.wrap(tail(content))));
     request.setContent(NOTHING);
     return true;
   }
@@ -79,9 +87,13 @@ public final class PeerFrameSerializer implements CustomSerializer {
       throws DeserializationException {
     byte[] content = checked(response.getContent());
     ((RpcResponseCommand) (ResponseCommand) response)
-        .setResponseObject(new PeerFrame.Response(content[0] != 0, tail(content)));
+        .setResponseObject(new PeerFrame.Response(status(content[0] & 0xff), tail(content)));
     response.setContent(NOTHING);
     return true;
+  }
+
+  private static PeerFrame.Status status(int tag) {
+    return tag < STATUSES.size() ? STATUSES.get(tag) : PeerFrame.Status.FAILED;
   }
 
   /** The kind of the request in {@code frame}, which is not empty. */

@@ -7,21 +7,26 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
+import io.raftwood.peer.identity.IdentityCheck;
 import io.raftwood.peer.tls.BoundPeer;
 import io.raftwood.raft.jraft.patch.InlineRequests;
+import java.util.Optional;
 
-/** Hands incoming {@link PeerFrame.Request}s to the services. */
+/** Hands incoming {@link PeerFrame.Request}s to the services, if they are meant for this node. */
 public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
     implements InlineRequests {
   private static final AttributeKey<LargeResponseBudget> UNSENT =
       AttributeKey.valueOf("raftwood.long-answers");
 
   private final PeerServices services;
+  private final IdentityCheck identities;
 
-  public PeerProcessor(PeerServices services) {
+  public PeerProcessor(PeerServices services, IdentityCheck identities) {
+    this.identities = identities;
     this.services = services;
   }
 
@@ -29,13 +34,22 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
   public boolean isQuick(byte[] frame) {
     return frame.length > 0
         && services.isQuick(
-            PeerFrameSerializer.kind(frame),
+            IdentityCheck.tag(PeerFrameSerializer.kind(frame)),
             PeerFrameSerializer.head(frame, PeerService.HEAD_BYTES));
   }
 
   @Override
   public void handleRequest(BizContext context, AsyncContext reply, PeerFrame.Request request) {
-    ReplyScope.run(() -> serve(context.getConnection().getChannel(), reply, request));
+    Optional<String> objection =
+        identities.objection(
+            IdentityCheck.tag(request.kind()), request.header(), context::getRemoteHost);
+    if (objection.isPresent()) {
+      reply.sendResponse(
+          new PeerFrame.Response(
+              PeerFrame.Status.MISADDRESSED, Bytes.utf8(objection.get()).unsafeArray()));
+    } else {
+      ReplyScope.run(() -> serve(context.getConnection().getChannel(), reply, request));
+    }
   }
 
   private void serve(Channel channel, AsyncContext reply, PeerFrame.Request request) {
@@ -44,7 +58,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
         .serve(
             BoundPeer.of(channel).map(BoundPeer::name),
             unsent,
-            request.kind(),
+            IdentityCheck.tag(request.kind()),
             request.takeContent())
         .thenAccept(
             response -> {

@@ -49,12 +49,12 @@ public final class PeerServices {
     return reply.handle(
         (bytes, failure) ->
             failure == null
-                ? new PeerFrame.Response(false, bytes.unsafeArray())
+                ? new PeerFrame.Response(PeerFrame.Status.DONE, bytes.unsafeArray())
                 : failed(describe(failure)));
   }
 
   private static PeerFrame.Response failed(String why) {
-    return new PeerFrame.Response(true, Bytes.utf8(why).unsafeArray());
+    return new PeerFrame.Response(PeerFrame.Status.FAILED, Bytes.utf8(why).unsafeArray());
   }
 
   private static String describe(Throwable failure) {

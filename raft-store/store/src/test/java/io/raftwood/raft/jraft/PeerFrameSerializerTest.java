@@ -10,9 +10,12 @@ import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
 import io.raftwood.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerFrameSerializerTest {
+  private static final Bytes HEADER = Bytes.of(9, 8);
+
   private final PeerFrameSerializer serializer = new PeerFrameSerializer();
   private final InvokeContext context = new InvokeContext();
 
@@ -30,13 +33,16 @@ class PeerFrameSerializerTest {
   void requestsRoundTripWhateverTheirKind(int kind) throws DeserializationException {
     for (byte[] content : new byte[][] {{}, {0}, {-1, 0, 1}}) {
       RpcRequestCommand sent = requestOf(kind, content);
+      serializer.serializeHeader(sent, context);
       serializer.serializeContent(sent, context);
       assertThat(sent.getContent()).hasSize(content.length + 1);
       RpcRequestCommand received = new RpcRequestCommand();
+      received.setHeader(sent.getHeader());
       received.setContent(sent.getContent());
       serializer.deserializeContent(received);
       PeerFrame.Request read = (PeerFrame.Request) received.getRequestObject();
       assertThat(read.kind()).isEqualTo(kind);
+      assertThat(read.header()).isEqualTo(HEADER);
       assertThat(read.takeContent().toArray()).isEqualTo(content);
     }
   }
@@ -57,26 +63,28 @@ class PeerFrameSerializerTest {
   }
 
   private static RpcRequestCommand requestOf(int kind, byte[] content) {
-    return new RpcRequestCommand(new PeerFrame.Request(kind, Bytes.wrap(content)));
+    return new RpcRequestCommand(new PeerFrame.Request(kind, HEADER, Bytes.wrap(content)));
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void responsesRoundTrip(boolean failed) throws DeserializationException {
+  @CsvSource({"DONE,0", "FAILED,1", "MISADDRESSED,2"})
+  void responsesRoundTrip(PeerFrame.Status status, byte tag) throws DeserializationException {
     byte[] content = {5, 6};
-    RpcResponseCommand sent = new RpcResponseCommand(new PeerFrame.Response(failed, content));
+    RpcResponseCommand sent = new RpcResponseCommand(new PeerFrame.Response(status, content));
     serializer.serializeContent(sent);
+    assertThat(sent.getContent()).startsWith(tag);
     RpcResponseCommand received = new RpcResponseCommand();
     received.setContent(sent.getContent());
     serializer.deserializeContent(received, context);
     PeerFrame.Response read = (PeerFrame.Response) received.getResponseObject();
-    assertThat(read.failed()).isEqualTo(failed);
+    assertThat(read.status()).isEqualTo(status);
     assertThat(read.content()).isEqualTo(content);
   }
 
   @Test
   void aResponseHoldsItsBytesOnce() throws DeserializationException {
-    RpcResponseCommand sent = new RpcResponseCommand(new PeerFrame.Response(false, new byte[1000]));
+    RpcResponseCommand sent =
+        new RpcResponseCommand(new PeerFrame.Response(PeerFrame.Status.DONE, new byte[1000]));
     serializer.serializeContent(sent);
     assertThat(sent.getContent()).hasSize(1001);
     assertThat(sent.getResponseObject()).isNull();

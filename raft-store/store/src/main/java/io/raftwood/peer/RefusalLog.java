@@ -1,4 +1,4 @@
-package io.raftwood.peer.tls;
+package io.raftwood.peer;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Logs why a connection was refused, at most once a minute for each peer, since peers retry several
- * times a second. Thread-safe.
+ * Logs why a connection or a request was refused, at most once a minute for each peer, since peers
+ * retry several times a second. Thread-safe.
  */
 public final class RefusalLog {
   static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
