@@ -15,8 +15,10 @@ import io.raftwood.membership.check.StateHashService;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.join.ClusterHandshake;
 import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.HelloRequest;
 import io.raftwood.membership.join.HelloService;
 import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.join.MapCatchUp;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.join.OldBuildAdvice;
 import io.raftwood.membership.join.RemovalWatch;
@@ -277,6 +279,10 @@ public final class NodeMembership implements AutoCloseable {
     tasks.every(RETIREMENT_TICK_MILLIS, () -> follow(member));
     RemovalWatch removal = removalWatch(self);
     tasks.every(TICK_MILLIS, removal::tick);
+    HelloRequest hello = new HelloRequest(self, wishes.plan());
+    tasks.every(
+        TICK_MILLIS,
+        new MapCatchUp(hello, cluster, board, runtime.transport(), System::nanoTime)::tick);
     runtime
         .tls()
         .ifPresent(
