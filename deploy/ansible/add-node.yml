@@ -2,8 +2,8 @@
 # Adds a host to the cluster and gives it its share of replicas and leaders:  ansible-playbook add-node.yml -e node=n4
 # Or several hosts, and splits the data groups to fill them:                   ... -e node=n4,n5,n6 -e grow=true
 # grow_groups=N and grow_force=true are --groups and --force of raftwood admin grow.
-# The host is at the end of the inventory already. Safe to repeat. The other nodes learn its address from the cluster;
-# their configuration files follow with the next site.yml.
+# The host is at the end of the inventory already. Safe to repeat. The other nodes get its address into their
+# cluster.initial-nodes, and are not restarted.
 - name: Announce the node
   hosts: raftwood:!{{ node | default('') | replace(',', ':!') }}
   become: true
@@ -68,6 +68,11 @@
       loop_control:
         loop_var: new
         label: "{{ new.name }}"
+
+    - name: Update the seed list
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: seeds.yml
 
 - name: Start the node
   hosts: "{{ node | default('nobody') }}"

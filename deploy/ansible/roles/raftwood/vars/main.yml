@@ -62,6 +62,12 @@ raftwood_nodes: >-
     'url': encrypted if raftwood_encrypted | bool else 'http://' ~ plain}) -%}
   {%- endfor -%}
   {{ nodes }}
+raftwood_seeds: >-
+  {%- set seeds = [] -%}
+  {%- for node in raftwood_nodes -%}
+  {%- set _ = seeds.append({'name': node.name, 'http': node.http, 'raft': node.raft}) -%}
+  {%- endfor -%}
+  {{ seeds }}
 raftwood_this: "{{ raftwood_nodes | selectattr('host', 'equalto', inventory_hostname) | first }}"
 
 # The whole cluster, for the command line.

@@ -57,7 +57,7 @@ public final class EmbeddedCluster implements Cluster {
     return ConfigLoader.load(
         Optional.of(node(i).config()),
         spec.environments().getOrDefault(i, Map.of()),
-        List.of("node.warm-up=0s", "log.file=" + node(0).log()));
+        List.of("node.warm-up=0s", "cluster.founding-wait=0s", "log.file=" + node(0).log()));
   }
 
   @Override

@@ -34,6 +34,9 @@ public final class PackagedProgram {
   /** Nodes warm up only if their environment has this variable. */
   public static final String WARM_UP = "RAFTWOOD_NODE_WARM_UP";
 
+  /** Likewise, a node listens before it founds a cluster alone only with this one. */
+  public static final String FOUNDING_WAIT = "RAFTWOOD_CLUSTER_FOUNDING_WAIT";
+
   private static final List<String> INHERITED_FLAGS =
       List.of("--", "-Dcom.google.protobuf.", "-XX:+UseTransparentHugePages");
 
@@ -58,8 +61,9 @@ public final class PackagedProgram {
       throws IOException {
     Map<String, String> all = new HashMap<>(environment);
     if (program.equals(javaOptions())) {
-      // It would add seconds to each of hundreds of starts. Earlier builds refuse the variable.
+      // They would add seconds to hundreds of starts. Earlier builds refuse the variables.
       all.putIfAbsent(WARM_UP, "0s");
+      all.putIfAbsent(FOUNDING_WAIT, "0s");
     }
     return start(program, flags(optimized), node.log(), all, arguments(node, "server"));
   }

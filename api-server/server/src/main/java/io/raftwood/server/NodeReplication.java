@@ -125,13 +125,7 @@ final class NodeReplication implements AutoCloseable {
     lag =
         new VoterLag(
             cluster, board, System::nanoTime, ConfigTranslation.lagBounds(config.hustdb()));
-    var wishes =
-        new NodeMembership.Wishes(
-            ConfigTranslation.plan(config),
-            new ControlLoops.Settings(
-                config.raft().preferLeader(), config.raft().electionTimeout()),
-            config.cache().enabled());
-    membership = new NodeMembership(runtime, data, wishes, cluster, board, replicas, exits);
+    membership = new NodeMembership(runtime, data, wishes(config), cluster, board, replicas, exits);
     levels =
         new NodeLevels(
             runtime,
@@ -150,6 +144,14 @@ final class NodeReplication implements AutoCloseable {
       runtime.serveCli(membership.peerChanges());
     }
     cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
+  }
+
+  private static NodeMembership.Wishes wishes(ServerConfig config) {
+    return new NodeMembership.Wishes(
+        ConfigTranslation.plan(config),
+        config.cluster().foundingWait(),
+        new ControlLoops.Settings(config.raft().preferLeader(), config.raft().electionTimeout()),
+        config.cache().enabled());
   }
 
   /** Routes this node's requests, and serves those that other nodes forward. */

@@ -173,8 +173,7 @@ public final class ServerNode implements AutoCloseable {
     eviction.start(http.shared().replies().account());
     warmUp.start(http);
     return node.membership
-        .handshake()
-        .start(node.runtime.ticker())
+        .join()
         .thenCompose(node.membership::entered)
         .thenApply(node.cache::entered);
   }

@@ -13,6 +13,7 @@ import io.raftwood.server.response.NodeResponse;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.PemFile;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin nodes list",
-      "  raftwood admin nodes add n4 --http 10.0.0.4:8082 --raft 10.0.0.4:9082",
+      "  raftwood admin nodes add n4 --http db4.example:8082 --raft db4.example:9082",
       "  raftwood admin nodes replace n2 n4 --wait      moves all replicas of n2 to n4",
       "  raftwood admin nodes drain n2 --wait && raftwood admin nodes remove n2 --wait",
       "",
@@ -82,6 +83,20 @@ final class NodesCommand extends CommandGroup {
       @Option(names = "--raft", required = true, paramLabel = "HOST:PORT") String raft,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
+    int exitCode = addNode(node, http, raft, wait, options);
+    if (!options.json()) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.printf(
+          "Add %s=%s/%s to cluster.initial-nodes on all nodes; they need no restart. After a disk"
+              + " loss, a node finds its cluster only by that list.%n",
+          node, http, raft);
+      err.flush();
+    }
+    return exitCode;
+  }
+
+  private int addNode(
+      String node, String http, String raft, WaitOptions wait, AdminOptions options) {
     String query =
         parameter("node", node) + "&" + parameter("http", http) + "&" + parameter("raft", raft);
     return calls(options).change("/admin/nodes/add?" + query, Bytes.EMPTY, wait);
@@ -166,7 +181,8 @@ final class NodesCommand extends CommandGroup {
     }
     for (InitialNode node : difference.missing()) {
       // Not waited for: the node starts only after this command.
-      add(node.name(), node.http().toString(), node.raft().toString(), new WaitOptions(), options);
+      addNode(
+          node.name(), node.http().toString(), node.raft().toString(), new WaitOptions(), options);
     }
     return ExitCode.OK;
   }

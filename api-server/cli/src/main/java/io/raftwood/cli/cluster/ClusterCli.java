@@ -29,10 +29,10 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  raftwood cluster new --nodes n1=10.0.0.1,n2=10.0.0.2,n3=db3.example --out prod",
+      "  raftwood cluster new --nodes n1=db1.example,n2=db2.example,n3=db3.example --out prod",
       "  raftwood cluster show prod             the owner and expiry of each certificate",
       "  raftwood cluster renew prod            new certificates for all nodes",
-      "  raftwood cluster add-node prod n4=10.0.0.4",
+      "  raftwood cluster add-node prod n4=db4.example",
       "",
       "Exit codes: 0 done, 1 failed, or a certificate expires within 30 days, 2 usage."
     })

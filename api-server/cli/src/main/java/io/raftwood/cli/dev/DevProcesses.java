@@ -5,6 +5,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.cli.node.Pause;
+import io.raftwood.server.config.ClusterConfig;
 import io.raftwood.server.config.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -114,6 +115,7 @@ final class DevProcesses {
   Process start(DevNode node) {
     ProcessBuilder builder = new ProcessBuilder(launch.command(node.configFile()));
     builder.environment().keySet().removeAll(DevCluster.ownedVariables());
+    builder.environment().putIfAbsent(ClusterConfig.FOUNDING_WAIT.variable(), "0s");
     builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));

@@ -6,7 +6,9 @@ import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.FormerBuild;
+import io.raftwood.it.NodeFiles;
 import io.raftwood.it.PackagedProgram;
+import io.raftwood.it.PlacementAdmin;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ class StrangerIT {
       last = ours.awaitLeader("data-0", 0);
       follower = 3 - last;
       try (ProcessCluster theirs = stranger("new", PackagedProgram.javaOptions())) {
+        membersRestartAndRejoin();
         ours.kill(follower);
         assertNothingCrosses(theirs);
         assertThat(theirs.node(0).logLines())
@@ -53,6 +56,19 @@ class StrangerIT {
         }
       }
     }
+  }
+
+  private void membersRestartAndRejoin() throws Exception {
+    ours.kill(follower);
+    ours.start(follower);
+    int added = ours.prepareNode(directory.resolve("ours"));
+    NodeFiles files = ours.node(added);
+    new PlacementAdmin(ours)
+        .change(
+            "nodes/add?node=n4&http=127.0.0.1:%d&raft=127.0.0.1:%d"
+                .formatted(files.httpPort(), files.raftPort()));
+    ours.start(added);
+    ours.kill(added);
   }
 
   private ProcessCluster stranger(String name, List<String> program) throws Exception {

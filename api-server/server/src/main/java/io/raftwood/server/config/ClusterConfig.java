@@ -36,6 +36,19 @@ public record ClusterConfig(SettingValues values) {
     return values.get(INITIAL_NODES);
   }
 
+  public static final Setting<Duration> FOUNDING_WAIT =
+      SECTION.add(
+          "cluster.founding-wait",
+          SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(10)),
+          "5s",
+          "How long a node with an empty data directory listens before it founds a cluster alone."
+              + " If a cluster that lists it calls meanwhile, the node exits instead. 0s turns"
+              + " the check off.");
+
+  public Duration foundingWait() {
+    return values.get(FOUNDING_WAIT);
+  }
+
   public static final Setting<Integer> DATA_GROUPS =
       SECTION.add(
           "cluster.data-groups",

@@ -129,8 +129,13 @@ public final class NodeMembership implements AutoCloseable {
    * The settings that concern the cluster.
    *
    * @param plan for forming a new cluster
+   * @param foundingWait for a call of another cluster, before this node founds one alone
    */
-  public record Wishes(FormationPlan plan, ControlLoops.Settings control, boolean cacheEnabled) {}
+  public record Wishes(
+      FormationPlan plan,
+      Duration foundingWait,
+      ControlLoops.Settings control,
+      boolean cacheEnabled) {}
 
   /** Sets the source of the reports' node statistics; to be called before {@link #entered}. */
   public void figures(Supplier<NodeStats> told) {
@@ -205,7 +210,6 @@ public final class NodeMembership implements AutoCloseable {
         new OldBuildAdvice(
             new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()),
             newcomers::tooOld));
-    runtime.serve(PeerMessageKind.REPORT, new ReportService(this::clusterId, board));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
     runtime.serve(PeerMessageKind.SLOW_DISK, board.disks());
     runtime.serve(PeerMessageKind.COPY_REPORT, board.copies());
@@ -224,9 +228,15 @@ public final class NodeMembership implements AutoCloseable {
     return joined.flatMap(member -> member.identity().clusterId());
   }
 
-  public ClusterHandshake handshake() {
-    return new ClusterHandshake(
-        data, wishes.plan(), runtime.transport(), replicas, System::nanoTime);
+  /** Finds or founds the cluster; to be called once the runtime has started. */
+  public CompletableFuture<JoinOutcome> join() {
+    NodeJoining joining = new NodeJoining(runtime, data.current(), wishes);
+    cluster.onChange(joining::checkSeeds);
+    return joining.run(
+        () ->
+            new ClusterHandshake(
+                data, wishes.plan(), runtime.transport(), replicas, System::nanoTime),
+        new ReportService(this::clusterId, board));
   }
 
   /** Starts the replicas of a member; completes with the same outcome once they run. */

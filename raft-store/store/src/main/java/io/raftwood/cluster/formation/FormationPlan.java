@@ -1,6 +1,7 @@
 package io.raftwood.cluster.formation;
 
 import io.raftwood.cluster.ClusterFields;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.peer.NodeAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,13 @@ public record FormationPlan(int dataGroups, List<Node> nodes) {
   public record Node(String name, NodeAddress http, NodeAddress raft) {
     public Node {
       ClusterFields.checkName(name);
+    }
+
+    /** Whether {@code map} has a node of this name at both of these addresses. */
+    public boolean isListedIn(ClusterMap map) {
+      return map.node(name)
+          .filter(node -> node.http().equals(http) && node.raft().equals(raft))
+          .isPresent();
     }
   }
 }

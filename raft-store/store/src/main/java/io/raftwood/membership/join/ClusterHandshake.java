@@ -25,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class ClusterHandshake {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration PATIENCE = Duration.ofMillis(1500);
   private static final Duration LOG_EVERY = Duration.ofSeconds(10);
+  private static final Pattern ROUTED_IP = Pattern.compile("(?!127\\.)[0-9.]+");
 
   private final IdentityStore identities;
   private final FormationPlan plan;
@@ -147,12 +149,17 @@ public final class ClusterHandshake {
     return others;
   }
 
+  /** A newcomer prefers a map that lists it: another may be a stranger's. */
   private Optional<ClusterMap> newestMap(NodeIdentity self) {
+    FormationPlan.Node configured = plan.node(self.name()).orElseThrow();
     return replies.values().stream()
         .filter(reply -> reply.identity().formed())
         .flatMap(reply -> reply.map().stream())
         .filter(map -> self.clusterId().map(map.clusterId()::equals).orElse(true))
-        .max(Comparator.comparingLong(ClusterMap::epoch));
+        .max(
+            Comparator.<ClusterMap, Boolean>comparing(
+                    map -> self.formed() || configured.isListedIn(map))
+                .thenComparingLong(ClusterMap::epoch));
   }
 
   private void ask(String name, NodeAddress address) {
@@ -203,6 +210,12 @@ public final class ClusterHandshake {
     @Override
     public Boolean prepare(JoinStep.Prepare step) {
       identities.save(identities.current().prepared(step.formation()));
+      if (step.formation().members().stream()
+          .anyMatch(node -> ROUTED_IP.matcher(node.raft().host()).matches())) {
+        LOG.warn(
+            "the cluster forms on IP addresses, which can be changed only while all nodes are"
+                + " stopped; host names can move at any time");
+      }
       return true;
     }
 

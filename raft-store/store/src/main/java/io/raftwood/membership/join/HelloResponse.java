@@ -1,9 +1,14 @@
 package io.raftwood.membership.join;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.cluster.formation.InitialPlacement;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The reply to a {@link HelloRequest}.
@@ -23,5 +28,22 @@ public record HelloResponse(
     Map<String, Long> reportedCommits) {
   public HelloResponse {
     reportedCommits = Map.copyOf(reportedCommits);
+  }
+
+  /**
+   * Whether an incarnation that founded the replying node's cluster is still a member. Then that
+   * cluster is no result of a recovery, whose formation has made-up incarnations.
+   */
+  public boolean showsFounder() {
+    Stream<String> others =
+        map.filter(known -> known.epoch() > InitialPlacement.FIRST_EPOCH).stream()
+            .flatMap(known -> known.nodes().stream())
+            .map(NodeRecord::incarnation);
+    List<String> founders =
+        identity.formation().stream()
+            .flatMap(formation -> formation.members().stream())
+            .map(Formation.Member::incarnation)
+            .toList();
+    return Stream.concat(Stream.of(identity.incarnation()), others).anyMatch(founders::contains);
   }
 }

@@ -49,6 +49,8 @@ public sealed interface JoinOutcome {
     PLAN_DIFFERS,
     /** The cluster knows the node by other addresses. */
     ADDRESS_DIFFERS,
+    /** The node would found a cluster alone, but another cluster lists it. */
+    CLUSTER_EXISTS,
     /** The cluster has a feature level that this build does not know. */
     BUILD_TOO_OLD
   }

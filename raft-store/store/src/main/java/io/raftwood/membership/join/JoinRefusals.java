@@ -1,9 +1,11 @@
 package io.raftwood.membership.join;
 
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.join.JoinOutcome.Reason;
 import io.raftwood.peer.NodeAddress;
+import java.util.stream.Collectors;
 
 /** The messages of all handshake refusals. */
 final class JoinRefusals {
@@ -39,6 +41,21 @@ final class JoinRefusals {
             + ", "
             + other.clusterId().orElse("(none)")
             + "): correct the list of initial nodes");
+  }
+
+  static JoinStep.Refuse clusterExists(NodeIdentity self, ClusterMap map) {
+    return refuse(
+        Reason.CLUSTER_EXISTS,
+        "node '"
+            + self.name()
+            + "' has an empty data directory and would found a cluster, but cluster "
+            + map.clusterId()
+            + " lists it at these addresses: to rejoin as a replacement, set"
+            + " cluster.initial-nodes to "
+            + map.nodes().stream()
+                .map(node -> node.name() + "=" + node.http() + "/" + node.raft())
+                .collect(Collectors.joining(","))
+            + "; to found another cluster, remove the node from that one, or use other addresses");
   }
 
   static JoinStep.Refuse superseded(NodeIdentity self, String current) {

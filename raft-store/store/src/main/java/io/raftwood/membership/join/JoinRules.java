@@ -25,8 +25,13 @@ final class JoinRules {
     this.self = facts.self();
   }
 
-  /** The next step of a node that knows {@code facts}. */
-  static JoinStep next(JoinState facts) {
+  /** The next step of a node that has {@code heard} this. */
+  static JoinStep next(JoinState heard) {
+    Strangers strangers = new Strangers(heard);
+    if (strangers.repliedFirst()) {
+      return new JoinStep.Wait("a response from " + heard.silent());
+    }
+    JoinState facts = strangers.dismissed();
     JoinRules rules = new JoinRules(facts);
     Optional<JoinStep> misnamed = rules.misnamed();
     if (misnamed.isPresent()) {
@@ -70,13 +75,9 @@ final class JoinRules {
    * half of the nodes; one starting node with a wrong disk must not stop the others.
    */
   private Optional<JoinStep> foreign() {
-    List<HelloResponse> others =
-        facts.members().stream()
-            .filter(reply -> !reply.identity().clusterId().equals(self.clusterId()))
-            .toList();
+    List<HelloResponse> others = facts.foreignMembers();
     boolean serving = others.stream().anyMatch(HelloResponse::serving);
-    boolean half = 2 * others.size() >= facts.asked().size() + 1;
-    return others.isEmpty() || !(serving || half)
+    return others.isEmpty() || !(serving || facts.isHalf(others))
         ? Optional.empty()
         : Optional.of(JoinRefusals.foreign(self, others.get(0).identity()));
   }

@@ -37,6 +37,27 @@ record JoinState(
     return replies.values().stream().filter(reply -> reply.identity().formed()).toList();
   }
 
+  /** The replies of members of another cluster than this node's. */
+  List<HelloResponse> foreignMembers() {
+    return members().stream()
+        .filter(reply -> !reply.identity().clusterId().equals(self.clusterId()))
+        .toList();
+  }
+
+  /** Whether {@code some} are at least half of all nodes, this one included. */
+  boolean isHalf(List<HelloResponse> some) {
+    return 2 * some.size() >= asked.size() + 1;
+  }
+
+  /** These facts as if the nodes called {@code names} had never been asked. */
+  JoinState without(Set<String> names) {
+    Set<String> stillAsked = new TreeSet<>(asked);
+    stillAsked.removeAll(names);
+    Map<String, HelloResponse> left = new TreeMap<>(replies);
+    left.keySet().removeAll(names);
+    return new JoinState(self, plan, stillAsked, left, lastLogIndexes, patienceOver);
+  }
+
   boolean everyoneReplied() {
     return replies.keySet().containsAll(asked);
   }

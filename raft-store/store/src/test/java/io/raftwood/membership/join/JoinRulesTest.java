@@ -100,6 +100,10 @@ class JoinRulesTest {
     @Test
     void aNodeUnderAnotherNameIsRefused() {
       replies.put("n2", new HelloResponse(fresh(3), false, PLAN, Optional.empty(), Map.of()));
+      assertThat(next(FRESH))
+          .as("n3 may show that it is a stranger")
+          .isInstanceOf(JoinStep.Wait.class);
+      patienceOver = true;
       refused(FRESH, Reason.PLAN_DIFFERS, "as 'n2' calls itself 'n3'");
     }
 
@@ -186,6 +190,17 @@ class JoinRulesTest {
     }
 
     @Test
+    void aStrangerDoesNotKeepANewcomerOut() {
+      for (HelloResponse stranger : strangers()) {
+        replies.clear();
+        replies.put("n2", stranger);
+        assertThat(next(WIPED)).as("%s", stranger).isInstanceOf(JoinStep.Wait.class);
+        reply(member(3), MAP, Map.of());
+        assertThat(next(WIPED)).as("%s", stranger).isEqualTo(new JoinStep.Register(FORMATION));
+      }
+    }
+
+    @Test
     void otherAddressesThanTheKnownAreRefused() {
       List<FormationPlan.Node> nodes = PLAN.nodes();
       plan =
@@ -197,6 +212,7 @@ class JoinRulesTest {
                   nodes.get(1),
                   nodes.get(2)));
       reply(member(2));
+      reply(member(3));
       refused(WIPED, Reason.ADDRESS_DIFFERS, "knows node 'n1' at http 127.0.0.1:8081");
       refused(MEMBER, Reason.ADDRESS_DIFFERS, "configure the known addresses");
     }
@@ -265,7 +281,49 @@ class JoinRulesTest {
               PLAN,
               Optional.of(InitialPlacement.of(Formations.of(3, 7))),
               Map.of()));
+      assertThat(next(again))
+          .as("its own cluster may still reply")
+          .isInstanceOf(JoinStep.Wait.class);
+      patienceOver = true;
       refused(again, Reason.FOREIGN_CLUSTER, "belongs to cluster " + FORMATION.clusterId());
+    }
+
+    @Test
+    void aStrangerDoesNotCountWhileTheOwnClusterReplies() {
+      reply(member(3));
+      for (HelloResponse stranger : strangers()) {
+        replies.put("n2", stranger);
+        assertThat(next(again)).as("%s", stranger).isInstanceOf(JoinStep.Enter.class);
+      }
+    }
+
+    @Test
+    void oneWitnessOfAnOldDiskSufficesBesideAStranger() {
+      replies.put("n2", strangers().get(0));
+      reply(member(3), mapWith(1, MEMBER.incarnation(), 0, again.starts()), Map.of());
+      refused(again, Reason.STARTS_ROLLED_BACK, "the cluster has seen 3");
+      reply(member(3), mapWith(1, WIPED.incarnation(), 1, 0), Map.of());
+      refused(again, Reason.SUPERSEDED, "was replaced by");
+    }
+
+    @Test
+    void aClusterThatWasRecoveredFromTheOwnOneStillCounts() {
+      Formation.Member survivor = Formations.member(2);
+      Formation recovered =
+          new Formation(
+              2,
+              List.of(
+                  new Formation.Member(
+                      "n2", survivor.http(), survivor.raft(), Formations.incarnation(70))));
+      reply(member(3), MAP, Map.of());
+      // As it starts, and when its disk has been replaced since.
+      reply(member(2).formed(recovered, 0), InitialPlacement.of(recovered), Map.of());
+      refused(again, Reason.FOREIGN_CLUSTER, "belongs to cluster " + recovered.clusterId());
+      reply(
+          NodeIdentity.fresh("n2", Formations.incarnation(71), 1).formed(recovered, 1),
+          InitialPlacement.of(recovered),
+          Map.of());
+      refused(again, Reason.FOREIGN_CLUSTER, "belongs to cluster " + recovered.clusterId());
     }
 
     @Test
@@ -293,6 +351,24 @@ class JoinRulesTest {
       Formation other = Formations.of(3, 7);
       return fresh(number).prepared(other).formed(other, 0);
     }
+  }
+
+  /** At the addresses of n2: lone founders called n1 and n2, and a node of no cluster. */
+  private static List<HelloResponse> strangers() {
+    Formation.Member place = Formations.member(2);
+    String incarnation = Formations.incarnation(60);
+    List<HelloResponse> strangers = new ArrayList<>();
+    for (String name : List.of("n1", "n2")) {
+      Formation own =
+          new Formation(
+              1, List.of(new Formation.Member(name, place.http(), place.raft(), incarnation)));
+      NodeIdentity founder = NodeIdentity.fresh(name, incarnation, 1).formed(own, 0);
+      strangers.add(
+          new HelloResponse(
+              founder, true, own.plan(), Optional.of(InitialPlacement.of(own)), Map.of()));
+    }
+    strangers.add(new HelloResponse(fresh(9), false, PLAN, Optional.empty(), Map.of()));
+    return strangers;
   }
 
   private static NodeIdentity fresh(int number) {

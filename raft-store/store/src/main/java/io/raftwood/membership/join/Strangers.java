@@ -1,0 +1,94 @@
+package io.raftwood.membership.join;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.formation.Formation;
+import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.peer.NodeAddress;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the replies of a node's own cluster from those of strangers, which have been given the
+ * address of a node that is gone. Pure.
+ */
+final class Strangers {
+  private final JoinState facts;
+  private final Optional<String> ownCluster;
+
+  Strangers(JoinState facts) {
+    this.facts = facts;
+    this.ownCluster = facts.self().formed() ? facts.self().clusterId() : soleClaimant(facts);
+  }
+
+  /** A node that is no member yet belongs where it is listed. */
+  private static Optional<String> soleClaimant(JoinState facts) {
+    FormationPlan.Node self = facts.plan().node(facts.self().name()).orElseThrow();
+    Set<String> claimants =
+        facts.members().stream()
+            .map(reply -> reply.map().orElseGet(() -> InitialPlacement.of(formation(reply))))
+            .filter(self::isListedIn)
+            .map(ClusterMap::clusterId)
+            .collect(Collectors.toSet());
+    return claimants.size() == 1 ? claimants.stream().findFirst() : Optional.empty();
+  }
+
+  /** Whether only strangers have replied so far, and the node's own cluster may still do so. */
+  boolean repliedFirst() {
+    return !ownReplied()
+        && !facts.everyoneReplied()
+        && !facts.patienceOver()
+        && facts.replies().entrySet().stream().anyMatch(this::isStranger);
+  }
+
+  /**
+   * The facts without the strangers, if the node's own cluster has replied. They still count if
+   * they are half of a member's peers, or if their cluster may have been recovered from this one.
+   */
+  JoinState dismissed() {
+    if (!ownReplied() || facts.self().formed() && facts.isHalf(facts.foreignMembers())) {
+      return facts;
+    }
+    return facts.without(
+        facts.replies().entrySet().stream()
+            .filter(reply -> isStranger(reply) && !maySucceedOurs(reply.getValue()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet()));
+  }
+
+  private boolean ownReplied() {
+    return facts.members().stream()
+        .anyMatch(reply -> reply.identity().clusterId().equals(ownCluster));
+  }
+
+  private boolean isStranger(Map.Entry<String, HelloResponse> reply) {
+    NodeIdentity other = reply.getValue().identity();
+    return other.formed()
+        ? !other.clusterId().equals(ownCluster)
+        : !other.name().equals(reply.getKey());
+  }
+
+  /** The formation of a recovery lists the survivors under their names and addresses. */
+  private boolean maySucceedOurs(HelloResponse reply) {
+    if (!reply.identity().formed() || reply.showsFounder()) {
+      return false;
+    }
+    Set<Map.Entry<String, NodeAddress>> known = new HashSet<>();
+    facts.plan().nodes().forEach(node -> known.add(Map.entry(node.name(), node.raft())));
+    facts.self().formation().stream()
+        .flatMap(own -> own.members().stream())
+        .forEach(node -> known.add(Map.entry(node.name(), node.raft())));
+    ownCluster.flatMap(facts::newestMap).stream()
+        .flatMap(map -> map.nodes().stream())
+        .forEach(node -> known.add(Map.entry(node.name(), node.raft())));
+    return formation(reply).members().stream()
+        .anyMatch(node -> known.contains(Map.entry(node.name(), node.raft())));
+  }
+
+  private static Formation formation(HelloResponse member) {
+    return member.identity().formation().orElseThrow();
+  }
+}
