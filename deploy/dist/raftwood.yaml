@@ -21,9 +21,9 @@ raft:
 #cluster:
 #  name: production
 #  initial-nodes:
-#    - {name: n1, http: "10.0.0.1:8082", raft: "10.0.0.1:9082"}
-#    - {name: n2, http: "10.0.0.2:8082", raft: "10.0.0.2:9082"}
-#    - {name: n3, http: "10.0.0.3:8082", raft: "10.0.0.3:9082"}
+#    - {name: n1, http: "db1.example:8082", raft: "db1.example:9082"}
+#    - {name: n2, http: "db2.example:8082", raft: "db2.example:9082"}
+#    - {name: n3, http: "db3.example:8082", raft: "db3.example:9082"}
 # Beyond loopback nodes need certificates and users passwords. "raftwood cluster new" makes the files of all nodes, this
 # one included; the service has to be able to read them.
 #tls: {ca: /etc/raftwood/tls/ca.crt, certificate: /etc/raftwood/tls/node.crt, key: /etc/raftwood/tls/node.key}

@@ -4,8 +4,8 @@
 raftwood:
   hosts:
     n1:
-      ansible_host: 10.0.0.1
+      ansible_host: db1.example
     n2:
-      ansible_host: 10.0.0.2
+      ansible_host: db2.example
     n3:
-      ansible_host: 10.0.0.3
+      ansible_host: db3.example

@@ -73,6 +73,11 @@ public record NodeRecord(
         name, http, raft, newIncarnation, newIndex, newStarts, standing, certificatesFrom);
   }
 
+  public NodeRecord withAddresses(NodeAddress newHttp, NodeAddress newRaft) {
+    return new NodeRecord(
+        name, newHttp, newRaft, incarnation, index, starts, standing, certificatesFrom);
+  }
+
   public NodeRecord withCertificatesFrom(long seconds) {
     return new NodeRecord(name, http, raft, incarnation, index, starts, standing, seconds);
   }

@@ -156,6 +156,8 @@ public enum Feature {
 
   /** Every request between nodes names its cluster, and the node that it is meant for. */
   PEER_IDENTITY(9),
+  /** A recovery gives the survivors the addresses that its formation lists. */
+  MOVED_SURVIVORS(9),
   /** An import can continue a key that clients have emptied, and names what it does not store. */
   CONTINUED_IMPORTS(9),
   /** The leader of the meta group chooses its voters, and those of a cache that is switched off. */

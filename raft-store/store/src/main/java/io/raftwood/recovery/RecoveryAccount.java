@@ -1,6 +1,7 @@
 package io.raftwood.recovery;
 
 import io.raftwood.cluster.formation.Formation;
+import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,6 +20,16 @@ public final class RecoveryAccount {
                 .map(Formation.Member::name)
                 .collect(Collectors.joining(", ")));
     lines.add("given up: " + (plan.lost().isEmpty() ? "-" : String.join(", ", plan.lost())));
+    plan.formation().members().stream()
+        .filter(node -> plan.moved().contains(node.name()))
+        .forEach(
+            node ->
+                lines.add(
+                    node.name() + " moves to http " + node.http() + " and raft " + node.raft()));
+    if (!plan.moved().isEmpty()) {
+      lines.add(
+          "the cluster then needs a release with feature level " + Feature.MOVED_SURVIVORS.level());
+    }
     for (RecoveryPlan.Choice choice : plan.groups()) {
       lines.add(
           choice.group()

@@ -1,5 +1,6 @@
 package io.raftwood.recovery;
 
+import static io.raftwood.cluster.ClusterFields.ADDRESS;
 import static io.raftwood.cluster.ClusterFields.ID;
 import static io.raftwood.cluster.ClusterFields.NAME;
 import static io.raftwood.cluster.ClusterFields.PEER;
@@ -25,6 +26,9 @@ public final class RecoveryMessages {
   /** Only where its fields are needed, so that earlier builds can take part otherwise. */
   private static final int EXTENDED_FORMAT = 2;
 
+  /** Likewise. An earlier build rejects a plan in this format before it has changed anything. */
+  private static final int MOVED_FORMAT = 3;
+
   private static final Layout<StoredReplicaState> REMAINS =
       f ->
           new StoredReplicaState(
@@ -41,8 +45,13 @@ public final class RecoveryMessages {
               f.field(SurvivorState.Slots::ownership, Ownership.LAYOUT));
   private static final Layout<SurvivorState> FACTS =
       Variants.of(SurvivorState.class)
-          .add(FORMAT, SurvivorState.class, facts -> facts.slots().isEmpty(), f -> facts(f, false))
-          .add(EXTENDED_FORMAT, SurvivorState.class, f -> facts(f, true));
+          .add(
+              MOVED_FORMAT,
+              SurvivorState.class,
+              facts -> facts.http().isPresent(),
+              f -> facts(f, MOVED_FORMAT))
+          .add(FORMAT, SurvivorState.class, facts -> facts.slots().isEmpty(), f -> facts(f, FORMAT))
+          .add(EXTENDED_FORMAT, SurvivorState.class, f -> facts(f, EXTENDED_FORMAT));
 
   private static final Layout<Choice> CHOICE =
       f ->
@@ -66,8 +75,13 @@ public final class RecoveryMessages {
 
   private static final Layout<Order> ORDER =
       Variants.of(Order.class)
-          .add(FORMAT, Order.class, order -> isPlain(order.plan()), f -> order(f, false))
-          .add(EXTENDED_FORMAT, Order.class, f -> order(f, true));
+          .add(
+              MOVED_FORMAT,
+              Order.class,
+              order -> !order.plan().moved().isEmpty(),
+              f -> order(f, MOVED_FORMAT))
+          .add(FORMAT, Order.class, order -> isPlain(order.plan()), f -> order(f, FORMAT))
+          .add(EXTENDED_FORMAT, Order.class, f -> order(f, EXTENDED_FORMAT));
 
   /** A step and the plan that it belongs to. */
   public record Order(RecoveryStep step, RecoveryPlan plan) {}
@@ -95,7 +109,7 @@ public final class RecoveryMessages {
     return ORDER.decode(bytes);
   }
 
-  private static SurvivorState facts(Fields<SurvivorState> f, boolean extended) {
+  private static SurvivorState facts(Fields<SurvivorState> f, int format) {
     return new SurvivorState(
         f.field(SurvivorState::node, NAME),
         f.field(SurvivorState::incarnation, ID),
@@ -103,19 +117,22 @@ public final class RecoveryMessages {
         f.field(SurvivorState::formation, FORMATION),
         f.field(SurvivorState::map, MAP_OR_NONE),
         f.list(SurvivorState::replicas, REMAINS),
-        extended ? f.list(SurvivorState::slots, SLOTS) : List.of());
+        format > FORMAT ? f.list(SurvivorState::slots, SLOTS) : List.of(),
+        format == MOVED_FORMAT
+            ? Optional.of(f.field(facts -> facts.http().orElseThrow(), ADDRESS))
+            : Optional.empty());
   }
 
   private static boolean isPlain(RecoveryPlan plan) {
     return plan.intact().isEmpty() && plan.discarded().isEmpty() && plan.sharding().isEmpty();
   }
 
-  private static Order order(Fields<Order> f, boolean extended) {
-    return new Order(
-        f.field(Order::step, STEP), f.field(Order::plan, plan -> plan(plan, extended)));
+  private static Order order(Fields<Order> f, int format) {
+    return new Order(f.field(Order::step, STEP), f.field(Order::plan, plan -> plan(plan, format)));
   }
 
-  private static RecoveryPlan plan(Fields<RecoveryPlan> f, boolean extended) {
+  private static RecoveryPlan plan(Fields<RecoveryPlan> f, int format) {
+    boolean extended = format > FORMAT;
     return new RecoveryPlan(
         f.field(RecoveryPlan::formerClusterId, ID),
         f.field(RecoveryPlan::formation, FORMATION),
@@ -123,6 +140,7 @@ public final class RecoveryMessages {
         f.list(RecoveryPlan::groups, CHOICE),
         extended ? f.list(RecoveryPlan::intact, TEXT) : List.of(),
         extended ? f.list(RecoveryPlan::discarded, REPLICA) : List.of(),
-        extended ? f.optional(RecoveryPlan::sharding, Sharding.LAYOUT) : Optional.empty());
+        extended ? f.optional(RecoveryPlan::sharding, Sharding.LAYOUT) : Optional.empty(),
+        format == MOVED_FORMAT ? f.list(RecoveryPlan::moved, TEXT) : List.of());
   }
 }

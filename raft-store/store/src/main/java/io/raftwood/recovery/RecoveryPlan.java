@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param intact the data groups that have lost no voter, and stay as they are
  * @param discarded replicas that are deleted, and later copied from the chosen one
  * @param sharding what the map and all groups are brought to; empty if they are as they were formed
+ * @param moved the names of the survivors that get other addresses, those of the formation
  */
 public record RecoveryPlan(
     String formerClusterId,
@@ -26,9 +27,11 @@ public record RecoveryPlan(
     List<Choice> groups,
     List<String> intact,
     List<Replica> discarded,
-    Optional<Sharding> sharding) {
+    Optional<Sharding> sharding,
+    List<String> moved) {
   public RecoveryPlan {
     lost = List.copyOf(lost);
+    moved = List.copyOf(moved);
     groups = List.copyOf(groups);
     intact = List.copyOf(intact);
     discarded = List.copyOf(discarded);

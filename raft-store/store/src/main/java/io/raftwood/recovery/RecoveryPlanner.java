@@ -36,11 +36,23 @@ public final class RecoveryPlanner {
   private final List<SurvivorState> survivors;
   private final ClusterMap map;
   private final List<PeerId> peers;
+  private final SurvivorAddresses addresses;
+  private final List<String> moved;
+
+  /** Of the survivors that could start without a recovery. */
+  private final List<PeerId> unmoved;
 
   private RecoveryPlanner(List<SurvivorState> survivors, ClusterMap map) {
     this.survivors = survivors;
     this.map = map;
     this.peers = survivors.stream().map(SurvivorState::peer).toList();
+    this.addresses = new SurvivorAddresses(map, survivors);
+    this.moved = addresses.moved();
+    this.unmoved =
+        survivors.stream()
+            .filter(survivor -> !moved.contains(survivor.node()))
+            .map(SurvivorState::peer)
+            .toList();
   }
 
   /** A survivor and what it has of one group. */
@@ -79,7 +91,8 @@ public final class RecoveryPlanner {
       throw new RecoveryRefusedException(
           "every group still has a majority: no recovery is needed; start "
               + planner.names()
-              + " as usual");
+              + " as usual"
+              + planner.adviceOnMoved());
     }
     List<GroupRecord> recovered =
         groups.stream().filter(group -> !planner.isIntact(group)).toList();
@@ -90,7 +103,8 @@ public final class RecoveryPlanner {
         recovered.stream().map(planner::choice).toList(),
         groups.stream().filter(planner::isIntact).map(GroupRecord::name).toList(),
         recovered.stream().flatMap(group -> planner.discarded(group.name())).toList(),
-        Optional.of(map.sharding()).filter(sharding -> sharding.slotEpoch() > 0));
+        Optional.of(map.sharding()).filter(sharding -> sharding.slotEpoch() > 0),
+        planner.moved);
   }
 
   private static ClusterMap newestMap(List<SurvivorState> survivors) {
@@ -104,6 +118,14 @@ public final class RecoveryPlanner {
                         + " survived, run '"
                         + ASSIST
                         + "' on each of them first; else restore a backup"));
+  }
+
+  private String adviceOnMoved() {
+    return moved.isEmpty()
+        ? ""
+        : ", but give "
+            + String.join(", ", moved)
+            + " the old addresses, or replace it by a new node";
   }
 
   private void requireMembers() {
@@ -193,7 +215,7 @@ public final class RecoveryPlanner {
   private boolean needsRecovery(GroupRecord group) {
     Candidate best = longest(group.name());
     boolean alone = best.remains().voters().equals(List.of(best.survivor().peer()));
-    return !best.remains().electable(peers)
+    return !best.remains().electable(unmoved)
         || (alone
             && (best.isSeed()
                 || hasToSplit(best)
@@ -215,6 +237,7 @@ public final class RecoveryPlanner {
     int epoch = map.sharding().slotEpochOf(group.name());
     return !group.name().equals(ClusterMap.META_GROUP)
         && discarded(group.name()).findAny().isPresent()
+        && unmoved.containsAll(voters)
         && all.stream().map(one -> one.survivor().peer()).toList().containsAll(voters)
         && all.stream()
             .allMatch(
@@ -244,6 +267,7 @@ public final class RecoveryPlanner {
         best.remains().voters().stream()
             .filter(voter -> !peers.contains(voter))
             .map(this::nodeName)
+            .filter(name -> !moved.contains(name))
             .toList();
     List<String> others =
         candidates(group.name()).stream()
@@ -288,23 +312,11 @@ public final class RecoveryPlanner {
    */
   private Formation formation(Supplier<String> randomIds) {
     Formation present = survivors.get(0).formation();
-    Set<String> here = survivors.stream().map(SurvivorState::node).collect(Collectors.toSet());
     boolean agreed =
         survivors.stream().allMatch(survivor -> survivor.formation().equals(present))
-            && here.equals(
-                present.members().stream().map(Formation.Member::name).collect(Collectors.toSet()));
-    boolean begun = !map.clusterId().equals(present.clusterId()) || lost().isEmpty();
-    return agreed && begun ? present : newFormation(present.dataGroups(), here, randomIds);
-  }
-
-  private Formation newFormation(int dataGroups, Set<String> here, Supplier<String> randomIds) {
-    return new Formation(
-        dataGroups,
-        map.nodes().stream()
-            .filter(node -> here.contains(node.name()))
-            .map(
-                node ->
-                    new Formation.Member(node.name(), node.http(), node.raft(), randomIds.get()))
-            .toList());
+            && addresses.match(present);
+    boolean begun =
+        !map.clusterId().equals(present.clusterId()) || lost().isEmpty() && moved.isEmpty();
+    return agreed && begun ? present : addresses.newFormation(present.dataGroups(), randomIds);
   }
 }

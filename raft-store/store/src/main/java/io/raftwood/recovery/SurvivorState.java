@@ -2,6 +2,7 @@ package io.raftwood.recovery;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.Formation;
+import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Slot;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param replicas what is left of each; a seed counts as a log that ends at index 0
  * @param slots those of the replicas and seeds, then those that entries in the logs bring; empty if
  *     all are {@link Ownership#INITIAL}
+ * @param http its configured HTTP address, unless its own map has it at the configured addresses
  */
 public record SurvivorState(
     String node,
@@ -30,13 +32,14 @@ public record SurvivorState(
     Formation formation,
     Optional<ClusterMap> map,
     List<StoredReplicaState> replicas,
-    List<Slots> slots) {
+    List<Slots> slots,
+    Optional<NodeAddress> http) {
   public SurvivorState {
     replicas = List.copyOf(replicas);
     slots = List.copyOf(slots);
   }
 
-  /** The state of a survivor whose groups still have their initial slots. */
+  /** The state of a survivor that has not moved, and whose groups have their initial slots. */
   public SurvivorState(
       String node,
       String incarnation,
@@ -44,7 +47,7 @@ public record SurvivorState(
       Formation formation,
       Optional<ClusterMap> map,
       List<StoredReplicaState> replicas) {
-    this(node, incarnation, peer, formation, map, replicas, List.of());
+    this(node, incarnation, peer, formation, map, replicas, List.of(), Optional.empty());
   }
 
   /** What a group serves by its own state. */

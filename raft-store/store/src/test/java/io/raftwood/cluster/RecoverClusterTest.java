@@ -14,6 +14,8 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -34,6 +36,7 @@ class RecoverClusterTest {
   private final SortedMapView store = new SortedMapView();
   private final ClusterMachine machine = new ClusterMachine();
   private long revision;
+  private int level = FeatureLevel.FIRST;
 
   RecoverClusterTest() {
     apply(new MembershipCommand.FormCluster(Formations.of(5, 2)));
@@ -113,6 +116,58 @@ class RecoverClusterTest {
     assertThat(map()).isEqualTo(before);
   }
 
+  @Test
+  void fromLevelNineTheSurvivorsMoveAndTheCacheBeginsAgain() {
+    level = Feature.MOVED_SURVIVORS.level();
+    ClusterMap before = map();
+
+    apply(new MembershipCommand.RecoverCluster(moved(), List.of()));
+
+    assertThat(moved().plan().nodes()).allMatch(node -> node.isListedIn(map()));
+    assertThat(map().nodes().get(0))
+        .isEqualTo(
+            before
+                .nodes()
+                .get(0)
+                .withAddresses(moved().members().get(0).http(), moved().members().get(0).raft()));
+    for (int i = 1; i <= 3; i++) {
+      apply(
+          new CacheRosterCommand.RegisterCache(
+              "n" + i, Formations.incarnation(i), Formations.incarnation(100 + i)));
+    }
+    assertThat(map().cache().members()).hasSize(3);
+    assertThat(map().cache().lost(map().cache().groups().get(0))).isTrue();
+    apply(
+        new MembershipCommand.AddNode(
+            "n9", before.nodes().get(0).http(), before.nodes().get(0).raft()));
+    assertThat(map().node("n9").orElseThrow().index()).as("at the old address of n1").isEqualTo(1);
+  }
+
+  @Test
+  void belowLevelNineTheyKeepTheirAddresses() {
+    level = Feature.MOVED_SURVIVORS.level() - 1;
+    ClusterMap before = map();
+
+    apply(new MembershipCommand.RecoverCluster(moved(), List.of()));
+
+    assertThat(map().nodes()).isEqualTo(before.nodes());
+    assertThat(map().cache()).isEqualTo(before.cache());
+  }
+
+  private static Formation moved() {
+    return new Formation(
+        2,
+        Formations.of(5, 2).members().stream()
+            .map(
+                node ->
+                    new Formation.Member(
+                        node.name(),
+                        new NodeAddress(node.name() + ".example", 8082),
+                        new NodeAddress(node.name() + ".example", 9082),
+                        Formations.incarnation(200)))
+            .toList());
+  }
+
   private ClusterResult recover() {
     return apply(
         new MembershipCommand.RecoverCluster(
@@ -136,7 +191,7 @@ class RecoverClusterTest {
   private ClusterResult apply(ClusterCommand command) {
     OverlayBatch batch = new OverlayBatch(store);
     Bytes encoded = ClusterMachine.command(command, Optional.empty()).payload();
-    Bytes result = machine.apply(new ApplyContext(batch, ++revision, 0), encoded);
+    Bytes result = machine.apply(new ApplyContext(batch, ++revision, 0, level), encoded);
     store.commit(batch);
     return ClusterResultCodec.decode(result);
   }

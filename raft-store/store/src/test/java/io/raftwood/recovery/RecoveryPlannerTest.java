@@ -269,7 +269,8 @@ class RecoveryPlannerTest {
         FORMATION,
         facts.map(),
         facts.replicas(),
-        List.of(SurvivorState.Slots.ofChild(split)));
+        List.of(SurvivorState.Slots.ofChild(split)),
+        Optional.empty());
   }
 
   private RecoveryPlan plan(SurvivorState... survivors) {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Recovers the cluster from the surviving nodes after a group has lost its majority for"
-          + " good.",
+          + " good, or after the nodes' addresses have changed.",
       "MAY LOSE acknowledged writes that only the lost nodes had. Run it on a survivor instead"
           + " of its server: it works on the data directory and serves no clients."
     },
@@ -43,6 +43,9 @@ import picocli.CommandLine.Spec;
       "  3. On the last one:          raftwood admin unsafe-recover --config FILE",
       "     It shows whose log each group will keep, and asks you to type the lost nodes' names.",
       "  4. Start the survivors as usual; add new nodes with 'raftwood admin nodes add'.",
+      "",
+      "After a change of addresses, configure the new ones on all nodes first, also in"
+          + " cluster.initial-nodes. With all disks, nothing is lost.",
       "",
       "Rejected while another node's server runs, or if every group has a majority. It can be"
           + " rerun",
@@ -95,13 +98,15 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
       recovery.note(line);
       say(line);
     }
-    say(
-        "Writes that only the abandoned nodes had are lost. These nodes must never start"
-            + " again with");
-    say("their present disks while clients can reach them: they would serve the old cluster.");
-    say(
-        "If one of their disks has survived, cancel this and run it with --assist there"
-            + " first.");
+    if (!plan.lost().isEmpty()) {
+      say(
+          "Writes that only the abandoned nodes had are lost. These nodes must never start"
+              + " again with");
+      say("their present disks while clients can reach them: they would serve the old cluster.");
+      say(
+          "If one of their disks has survived, cancel this and run it with --assist there"
+              + " first.");
+    }
     confirm(plan.phrase());
     recovery.note("confirmed: " + plan.phrase());
     return recovery.run(plan, this::say);

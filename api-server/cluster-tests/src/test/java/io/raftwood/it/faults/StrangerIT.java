@@ -53,6 +53,7 @@ class StrangerIT {
       if (release.isPresent()) {
         try (ProcessCluster theirs = stranger("old", release.get())) {
           assertNothingCrosses(theirs);
+          assertRecoveryIsPlanned();
         }
       }
     }
@@ -69,6 +70,13 @@ class StrangerIT {
                 .formatted(files.httpPort(), files.raftPort()));
     ours.start(added);
     ours.kill(added);
+  }
+
+  private void assertRecoveryIsPlanned() throws Exception {
+    ours.kill(last);
+    PackagedProgram.command(ours.node(last), "admin", "unsafe-recover", "--confirm", "no")
+        .awaitExit(LIMIT);
+    assertThat(ours.node(last).logLines()).anyMatch(line -> line.startsWith("given up: n1, "));
   }
 
   private ProcessCluster stranger(String name, List<String> program) throws Exception {

@@ -2,6 +2,11 @@ package io.raftwood.server.recovery;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.change.SharedBudget;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
@@ -50,6 +55,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false);
   private final StoredSplits splits;
   private final SurvivorState facts;
+  private final ClusterDirectory known = new ClusterDirectory();
 
   /**
    * Opens the storage of a stopped member.
@@ -66,7 +72,6 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     tablets =
         new RocksDbTabletStore(
             data.path().resolve(ServerNode.TABLETS), ConfigTranslation.storage(config.storage()));
-    ClusterDirectory known = new ClusterDirectory();
     runtime =
         new JRaftRuntime(
             ConfigTranslation.address(config.raft().endpoint()),
@@ -89,8 +94,12 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     replicas.seeds().allowAllSnapshots();
     splits =
         new StoredSplits(data.path().resolve(ServerNode.RAFT), tablets, replicas.seeds().stored());
-    facts = look();
-    facts.map().ifPresent(known::offer);
+    FormationPlan seeds = ConfigTranslation.plan(config);
+    facts = look(seeds.node(data.current().name()).orElseThrow());
+    facts
+        .map()
+        .map(map -> facts.http().isPresent() ? moved(map, seeds) : map)
+        .ifPresent(known::offer);
     runtime.identify(new StoredLocalNode(data, known, data::level));
     try {
       runtime.start();
@@ -121,18 +130,43 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.snapshots());
   }
 
-  private SurvivorState look() {
+  /** A node that has moved looks for the others where its configuration has them. */
+  private static ClusterMap moved(ClusterMap map, FormationPlan seeds) {
+    List<NodeRecord> nodes =
+        map.nodes().stream()
+            .map(
+                node ->
+                    seeds
+                        .node(node.name())
+                        .map(seed -> node.withAddresses(seed.http(), seed.raft()))
+                        .orElse(node))
+            .toList();
+    return new ClusterMap(
+        map.clusterId(), map.epoch(), nodes, map.groups(), map.cache(), map.sharding());
+  }
+
+  /** The other nodes of the cluster, at the addresses where they are to be asked. */
+  List<NodeRecord> others() {
+    return known.nodes().stream().filter(node -> !node.name().equals(facts.node())).toList();
+  }
+
+  private SurvivorState look(FormationPlan.Node configured) {
     NodeIdentity self = data.current();
     var address = runtime.address();
     List<StoredReplicaState> remains = replicas.remains();
+    Optional<ClusterMap> map = replicas.mapToCome();
+    boolean listed =
+        configured.isListedIn(
+            map.orElseGet(() -> InitialPlacement.of(self.formation().orElseThrow())));
     return new SurvivorState(
         self.name(),
         self.incarnation(),
         new PeerId(address.host(), address.port(), self.index()),
         self.formation().orElseThrow(),
-        replicas.mapToCome(),
+        map,
         splits.withSeeds(remains),
-        splits.slots(remains));
+        splits.slots(remains),
+        listed ? Optional.empty() : Optional.of(configured.http()));
   }
 
   /** Messages to and from the other survivors. */
@@ -159,6 +193,9 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     NodeIdentity self = data.current();
     if (plan.formation().member(self.name()).isEmpty()) {
       throw new RecoveryRefusedException("the plan does not name node '" + self.name() + "'");
+    }
+    if (!plan.moved().isEmpty()) {
+      data.raise(Feature.MOVED_SURVIVORS.level());
     }
     data.save(self.formed(plan.formation(), self.index()));
     return "belongs to cluster " + plan.formation().clusterId();

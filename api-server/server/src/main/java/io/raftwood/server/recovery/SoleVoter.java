@@ -9,6 +9,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
@@ -47,6 +48,9 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
       propose(new KernelCommand.RaiseLevel(plan.sharding().get().level()).toCommand());
     }
     if (replica.group().equals(ClusterMap.META_GROUP)) {
+      if (!plan.moved().isEmpty()) {
+        propose(new KernelCommand.RaiseLevel(Feature.MOVED_SURVIVORS.level()).toCommand());
+      }
       tell(plan.command());
     } else {
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));

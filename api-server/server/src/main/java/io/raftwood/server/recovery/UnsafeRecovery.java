@@ -9,6 +9,7 @@ import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.HelloCodec;
 import io.raftwood.membership.join.HelloRequest;
+import io.raftwood.membership.join.HelloResponse;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.recovery.Recovery;
 import io.raftwood.recovery.RecoveryMessages;
@@ -33,9 +34,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -105,17 +104,12 @@ public final class UnsafeRecovery implements AutoCloseable {
         .serve(
             PeerMessageKind.RECOVERY_FACTS,
             request -> CompletableFuture.completedFuture(RecoveryMessages.encode(node.facts())));
-    Map<String, NodeRecord> silent = new LinkedHashMap<>();
-    for (NodeRecord other : node.facts().map().map(ClusterMap::nodes).orElse(List.of())) {
-      if (!other.name().equals(node.facts().node())) {
-        silent.put(other.name(), other);
-      }
-    }
+    List<NodeRecord> silent = new ArrayList<>(node.others());
     for (int round = 0; round < ROUNDS && !silent.isEmpty(); round++) {
       if (round > 0) {
         pause();
       }
-      silent.values().removeIf(this::assists);
+      silent.removeIf(this::assists);
     }
     List<SurvivorState> facts = new ArrayList<>(List.of(node.facts()));
     others.forEach(survivor -> facts.add(survivor.facts()));
@@ -131,7 +125,9 @@ public final class UnsafeRecovery implements AutoCloseable {
       return true;
     }
     HelloRequest hello = new HelloRequest(data.current(), ConfigTranslation.plan(config));
-    if (ask(other, PeerMessageKind.HELLO, HelloCodec.encode(hello)).isPresent()) {
+    if (ask(other, PeerMessageKind.HELLO, HelloCodec.encode(hello))
+        .filter(said -> !isStranger(said))
+        .isPresent()) {
       throw new RecoveryRefusedException(
           "node '"
               + other.name()
@@ -141,6 +137,21 @@ public final class UnsafeRecovery implements AutoCloseable {
               + " run 'raftwood admin unsafe-recover --assist' there");
     }
     return false;
+  }
+
+  /** Whether {@code reply} is from an unrelated cluster, which has a lost node's address now. */
+  private boolean isStranger(Bytes reply) {
+    try {
+      HelloResponse said = HelloCodec.decodeReply(reply);
+      Optional<String> cluster = said.identity().clusterId();
+      // After an interrupted recovery, only the map has the former cluster's ID.
+      return said.identity().formed()
+          && said.showsFounder()
+          && !cluster.equals(data.current().clusterId())
+          && !cluster.equals(node.facts().map().map(ClusterMap::clusterId));
+    } catch (MalformedBytesException e) {
+      return false;
+    }
   }
 
   private static SurvivorState facts(NodeRecord other, Bytes reply) {

@@ -140,7 +140,7 @@ public sealed interface MembershipCommand extends ClusterCommand {
    * removed, as by {@link ForgetNode}, and every group is placed on its surviving hosts. Repeating
    * it changes nothing.
    *
-   * @param formation the survivors; gives the new cluster id
+   * @param formation the survivors; gives the new cluster id, and from level 9 their addresses
    * @param leaders for each group that has a log, the survivor whose log it goes on with
    * @param sharding replaces that of the map, whose log may lack splits; from feature level 6
    */

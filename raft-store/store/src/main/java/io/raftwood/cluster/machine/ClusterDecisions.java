@@ -84,7 +84,7 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
 
   @Override
   public ClusterResult recoverCluster(MembershipCommand.RecoverCluster command) {
-    return onMap(map -> new RecoveryDecision(state, map).recover(command));
+    return onMap(map -> new RecoveryDecision(state, map, level).recover(command));
   }
 
   @Override

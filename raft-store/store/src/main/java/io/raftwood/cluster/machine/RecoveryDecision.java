@@ -1,5 +1,6 @@
 package io.raftwood.cluster.machine;
 
+import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
@@ -11,6 +12,7 @@ import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.formation.MetaVoters;
+import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,10 @@ import java.util.stream.Collectors;
 final class RecoveryDecision {
   private final ClusterState state;
   private final ClusterMap map;
+  private final int level;
 
-  RecoveryDecision(ClusterState state, ClusterMap map) {
+  RecoveryDecision(ClusterState state, ClusterMap map, int level) {
+    this.level = level;
     this.state = state;
     this.map = map;
   }
@@ -44,9 +48,16 @@ final class RecoveryDecision {
     List<NodeRecord> nodes = new ArrayList<>();
     CacheRoster cache = map.cache();
     for (NodeRecord node : map.nodes()) {
-      if (formation.member(node.name()).isPresent()) {
+      Optional<Formation.Member> member = formation.member(node.name());
+      if (member.isPresent()) {
+        NodeRecord survivor = located(node, member.get());
+        if (!survivor.equals(node)) {
+          leaveAddress(node);
+          // Its replica of the cache is a peer at the old address, and nobody recovers that.
+          cache = cache.without(node.name());
+        }
         // No survivor is drained or removed while there are too few nodes.
-        nodes.add(node.with(MemberState.ACTIVE));
+        nodes.add(survivor.with(MemberState.ACTIVE));
       } else {
         state.bury(node, map.cache().member(node.name()));
         cache = cache.without(node.name());
@@ -63,6 +74,18 @@ final class RecoveryDecision {
             divided.sharding().withGoal(Optional.empty()));
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
+  }
+
+  private NodeRecord located(NodeRecord node, Formation.Member member) {
+    return Feature.MOVED_SURVIVORS.isEnabledAt(level)
+        ? node.withAddresses(member.http(), member.raft())
+        : node;
+  }
+
+  /** Keeps the peer ids that {@code node} has had from being used again. */
+  private void leaveAddress(NodeRecord node) {
+    int memory = map.cache().member(node.name()).map(CacheMember::index).orElse(0);
+    state.storeNextIndex(node.name(), node.raft(), Math.max(node.index(), memory) + 1);
   }
 
   private static List<GroupRecord> groups(

@@ -175,7 +175,7 @@ final class JoinRefusals {
             + http
             + " and raft "
             + raft
-            + ": configure the known addresses");
+            + ": configure the known addresses, or see docs/operations/runbook.md, Changed addresses");
   }
 
   private static JoinStep.Refuse refuse(Reason reason, String message) {
