@@ -155,9 +155,11 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     var address = runtime.address();
     List<StoredReplicaState> remains = replicas.remains();
     Optional<ClusterMap> map = replicas.mapToCome();
+    ClusterMap formed = InitialPlacement.of(self.formation().orElseThrow());
+    // After an earlier move, the map here may still be the one from before it.
     boolean listed =
-        configured.isListedIn(
-            map.orElseGet(() -> InitialPlacement.of(self.formation().orElseThrow())));
+        configured.isListedIn(map.orElse(formed))
+            && (formed.node(self.name()).isEmpty() || configured.isListedIn(formed));
     return new SurvivorState(
         self.name(),
         self.incarnation(),

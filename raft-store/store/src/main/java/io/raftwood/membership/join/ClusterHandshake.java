@@ -125,18 +125,18 @@ public final class ClusterHandshake {
 
   /**
    * The other nodes: those of the newest map that a member of this node's cluster, or before it
-   * belongs to one any member, has told. Until then the configured ones; of a formation that is
-   * known also the initial ones, at the addresses that it lists.
+   * belongs to one any member, has told. Until that is a map of its own cluster, the configured
+   * ones too; of a formation that is known also the initial ones, at the addresses that it lists.
    */
   private Map<String, NodeAddress> others() {
     NodeIdentity self = identities.current();
     Map<String, NodeAddress> others = new LinkedHashMap<>();
     Optional<ClusterMap> map = newestMap(self);
-    if (map.isPresent()) {
-      map.get().nodes().stream()
-          .filter(NodeRecord::registered)
-          .forEach(node -> others.put(node.name(), node.raft()));
-    } else {
+    map.stream()
+        .flatMap(told -> told.nodes().stream())
+        .filter(NodeRecord::registered)
+        .forEach(node -> others.put(node.name(), node.raft()));
+    if (map.filter(told -> isOwn(self, told)).isEmpty()) {
       if (self.phase() != FormationPhase.PREPARED) {
         plan.nodes().forEach(node -> others.put(node.name(), node.raft()));
       }
@@ -151,15 +151,17 @@ public final class ClusterHandshake {
 
   /** A newcomer prefers a map that lists it: another may be a stranger's. */
   private Optional<ClusterMap> newestMap(NodeIdentity self) {
-    FormationPlan.Node configured = plan.node(self.name()).orElseThrow();
     return replies.values().stream()
         .filter(reply -> reply.identity().formed())
         .flatMap(reply -> reply.map().stream())
         .filter(map -> self.clusterId().map(map.clusterId()::equals).orElse(true))
         .max(
-            Comparator.<ClusterMap, Boolean>comparing(
-                    map -> self.formed() || configured.isListedIn(map))
+            Comparator.<ClusterMap, Boolean>comparing(map -> isOwn(self, map))
                 .thenComparingLong(ClusterMap::epoch));
+  }
+
+  private boolean isOwn(NodeIdentity self, ClusterMap map) {
+    return self.formed() || plan.node(self.name()).orElseThrow().isListedIn(map);
   }
 
   private void ask(String name, NodeAddress address) {

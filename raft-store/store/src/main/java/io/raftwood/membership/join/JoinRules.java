@@ -77,7 +77,7 @@ final class JoinRules {
   private Optional<JoinStep> foreign() {
     List<HelloResponse> others = facts.foreignMembers();
     boolean serving = others.stream().anyMatch(HelloResponse::serving);
-    return others.isEmpty() || !(serving || facts.isHalf(others))
+    return others.isEmpty() || !(serving || facts.isHalfForeign())
         ? Optional.empty()
         : Optional.of(JoinRefusals.foreign(self, others.get(0).identity()));
   }

@@ -44,9 +44,18 @@ record JoinState(
         .toList();
   }
 
-  /** Whether {@code some} are at least half of all nodes, this one included. */
-  boolean isHalf(List<HelloResponse> some) {
-    return 2 * some.size() >= asked.size() + 1;
+  /**
+   * Whether members of other clusters are at least half of all nodes, this one included. A founder
+   * that has been removed has replied perhaps, but is asked no longer.
+   */
+  boolean isHalfForeign() {
+    List<HelloResponse> foreign = foreignMembers();
+    return 2
+            * asked.stream()
+                .map(replies::get)
+                .filter(reply -> reply != null && foreign.contains(reply))
+                .count()
+        >= asked.size() + 1;
   }
 
   /** These facts as if the nodes called {@code names} had never been asked. */

@@ -49,7 +49,8 @@ public final class MapCatchUp {
   public void tick() {
     List<NodeRecord> ahead = directory.nodes().stream().filter(this::isAhead).toList();
     long now = nanoClock.getAsLong();
-    if (ahead.isEmpty()) {
+    // A leader that is heard can replicate. So what one stale node was told does not spread.
+    if (ahead.isEmpty() || board.leader(ClusterMap.META_GROUP, StatusBoard.FRESH).isPresent()) {
       sinceNanos = now;
     } else if (now - sinceNanos >= PATIENCE.toNanos()) {
       sinceNanos = now;

@@ -2,6 +2,7 @@ package io.raftwood.membership.join;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.MemberState;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.membership.meta.ClusterCommandReply;
@@ -31,6 +32,7 @@ public final class RemovalWatch {
   private final LongSupplier nanoClock;
   private final Consumer<JoinOutcome.Refused> removed;
   private Optional<CompletableFuture<ClusterCommandReply>> attempt = Optional.empty();
+  private final long startedNanos;
   private long lastNanos;
 
   /**
@@ -51,7 +53,8 @@ public final class RemovalWatch {
     this.commands = commands;
     this.nanoClock = nanoClock;
     this.removed = removed;
-    this.lastNanos = nanoClock.getAsLong();
+    this.startedNanos = nanoClock.getAsLong();
+    this.lastNanos = startedNanos;
   }
 
   /** Handles a reply, or sends a request if one is due. */
@@ -75,14 +78,24 @@ public final class RemovalWatch {
 
   /**
    * Another node refused this one because its cluster map does not list it, and cannot be asked. An
-   * older map than the one here may not list it yet.
+   * older map than the one here may not list it yet, and a stranger's never does.
    *
    * @param epoch of that node's map
    */
   public void unlisted(long epoch) {
-    if (directory.node(self.name()).isPresent() && epoch > directory.epoch()) {
+    if (directory.node(self.name()).isPresent()
+        && epoch > directory.epoch()
+        && (leaving() || hearsNobody())) {
       removed.accept(JoinRefusals.removed(self).outcome());
     }
+  }
+
+  private boolean hearsNobody() {
+    return nanoClock.getAsLong() - startedNanos >= StatusBoard.FRESH.toNanos()
+        && directory.nodes().stream()
+            .map(NodeRecord::name)
+            .filter(node -> !node.equals(self.name()))
+            .allMatch(node -> board.report(node, StatusBoard.FRESH).isEmpty());
   }
 
   private boolean due() {

@@ -49,7 +49,7 @@ final class Strangers {
    * they are half of a member's peers, or if their cluster may have been recovered from this one.
    */
   JoinState dismissed() {
-    if (!ownReplied() || facts.self().formed() && facts.isHalf(facts.foreignMembers())) {
+    if (!ownReplied() || facts.self().formed() && facts.isHalfForeign()) {
       return facts;
     }
     return facts.without(

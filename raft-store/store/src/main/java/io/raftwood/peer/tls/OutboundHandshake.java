@@ -33,7 +33,8 @@ final class OutboundHandshake extends PeerHandshake {
   @Override
   void told(ChannelHandlerContext context, PeerVerdict verdict) {
     if (!verdict.welcome()) {
-      refusedThere(context, verdict);
+      // A peer that is not trusted here cannot tell this node that it was removed.
+      refusedThere(context, own.welcome() ? verdict : PeerVerdict.refusal(verdict.objection()));
       return;
     }
     say(context, own);

@@ -298,6 +298,16 @@ class JoinRulesTest {
     }
 
     @Test
+    void strangersAtTheAddressesOfRemovedFoundersAreNoHalf() {
+      reply(member(3), MAP, Map.of());
+      replies.put("removed", strangers().get(0));
+      replies.put("gone", strangers().get(1));
+      patienceOver = true;
+
+      assertThat(next(again)).isInstanceOf(JoinStep.Enter.class);
+    }
+
+    @Test
     void oneWitnessOfAnOldDiskSufficesBesideAStranger() {
       replies.put("n2", strangers().get(0));
       reply(member(3), mapWith(1, MEMBER.incarnation(), 0, again.starts()), Map.of());

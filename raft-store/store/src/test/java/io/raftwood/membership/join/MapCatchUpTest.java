@@ -13,6 +13,7 @@ import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
+import io.raftwood.raft.ReplicaStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,6 +83,31 @@ class MapCatchUpTest {
 
     assertThat(asked).hasSize(5);
     assertThat(directory.map()).contains(MAP);
+  }
+
+  @Test
+  void aNodeThatHearsTheLeaderTakesNoMapFromAnother() {
+    ReplicaStatus leading =
+        new ReplicaStatus(
+            "meta",
+            ReplicaStatus.Role.LEADER,
+            Optional.of("n2"),
+            1,
+            5,
+            5,
+            5,
+            5,
+            0,
+            List.of(),
+            List.of());
+    for (int i = 0; i < 20; i++) {
+      board.accept(
+          new NodeReport(
+              MAP.clusterId(), "n2", Formations.incarnation(2), MAP.epoch(), List.of(leading)));
+      hear(Long.MAX_VALUE, 1, 1);
+    }
+
+    assertThat(asked).isEmpty();
   }
 
   private void hear(long epoch, int ticks, int... numbers) {

@@ -93,6 +93,21 @@ class RemovalWatchTest {
     assertThat(removed).isNotEmpty();
   }
 
+  @Test
+  void aRefusalEndsTheNodeOnlyIfNoMemberReportsToIt() {
+    watch.unlisted(99);
+    for (int i = 0; i < 20; i++) {
+      report();
+      pass();
+      watch.unlisted(99);
+    }
+    assertThat(removed).as("a stranger has refused it").isEmpty();
+
+    nanos += StatusBoard.FRESH.toNanos();
+    watch.unlisted(99);
+    assertThat(removed).hasSize(1);
+  }
+
   private void pass() {
     nanos += Duration.ofMillis(500).toNanos();
     watch.tick();
