@@ -61,6 +61,11 @@ public final class ByteWriter {
     return u8((int) rest);
   }
 
+  /** Zeros, until it has at least {@code total} bytes. */
+  public ByteWriter padTo(int total) {
+    return raw(new byte[Math.max(0, total - length())]);
+  }
+
   /** Appends the bytes as they are. */
   public ByteWriter raw(Bytes bytes) {
     return raw(bytes.unsafeArray());

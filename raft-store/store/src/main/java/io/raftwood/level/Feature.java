@@ -161,7 +161,9 @@ public enum Feature {
   /** An import can continue a key that clients have emptied, and names what it does not store. */
   CONTINUED_IMPORTS(9),
   /** The leader of the meta group chooses its voters, and those of a cache that is switched off. */
-  CHOSEN_SEATS(9);
+  CHOSEN_SEATS(9),
+  /** Heads and totals count the bytes of elements, and leaders measure older objects. */
+  BYTE_COUNTS(9);
 
   private final int level;
 

@@ -40,6 +40,7 @@ public final class WorkAccount {
   private final Kind kind;
   private final TransactionMemory memory;
   private long spent;
+  private boolean waived;
 
   private enum Kind {
     USUAL,
@@ -140,6 +141,16 @@ public final class WorkAccount {
     charge(isLegacy() ? 0 : steps * STEP_BYTES);
   }
 
+  /** Runs {@code work}, which is of constant size, free of charge. */
+  public void waive(Runnable work) {
+    waived = true;
+    try {
+      work.run();
+    } finally {
+      waived = false;
+    }
+  }
+
   public TransactionMemory memory() {
     return memory;
   }
@@ -154,7 +165,7 @@ public final class WorkAccount {
   }
 
   private void charge(long bytes) {
-    spent += bytes;
+    spent += waived ? 0 : bytes;
     if (spent > limit) {
       throw new ExceededException(false);
     }

@@ -310,6 +310,15 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   @Override
+  public Optional<Bytes> peek(Bytes key) {
+    Row row = rows.get(key);
+    if (row != null) {
+      return row.value;
+    }
+    return isAbsentBelow(key) ? Optional.empty() : base.peek(key);
+  }
+
+  @Override
   public void prefetch(List<Bytes> keys) {
     base.prefetch(keys);
   }

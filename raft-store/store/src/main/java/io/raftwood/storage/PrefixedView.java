@@ -29,6 +29,11 @@ sealed class PrefixedView implements StorageView {
   }
 
   @Override
+  public Optional<Bytes> peek(Bytes key) {
+    return view.peek(whole(key));
+  }
+
+  @Override
   public void prefetch(List<Bytes> keys) {
     view.prefetch(keys.stream().map(this::whole).toList());
   }

@@ -13,6 +13,11 @@ public interface StorageView {
    */
   Optional<Bytes> get(Bytes key);
 
+  /** Like {@link #get}, but it is not charged, and changes the price of no later read. */
+  default Optional<Bytes> peek(Bytes key) {
+    return get(key);
+  }
+
   /**
    * Says that the rows under {@code keys} are about to be read, one after the other. Changes
    * nothing but what that costs.

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     name = "databases",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the Redis databases in use, with their keys, estimated size, groups and limit.",
+      "Lists the Redis databases in use, with their keys, size, groups and limit.",
       "A pinned database lies whole in one group, so its requests can use any keys together."
     },
     footerHeading = "%nExamples:%n",

@@ -64,6 +64,8 @@ class RowBudgetsTest {
       2  0  3  lpush list d
       3  0  3  rpop list
       4  0  0  lrange list 0 -1
+      3  0  3  lset list 0 long
+      3  0  3  ltrim list 0 1
       4  0  5  zadd board 500 new
       4  0  5  zincrby board 1 new
       1  1  0  zrange board 0 9
@@ -167,7 +169,7 @@ class RowBudgetsTest {
           }
           Object result = method.invoke(view, arguments);
           switch (name) {
-            case "get" -> lookups += ofData(arguments[0]);
+            case "get", "peek" -> lookups += ofData(arguments[0]);
             case "scan", "scanBackward", "first", "neighbours" -> iterators++;
             case "put", "overwrite", "delete" -> written += ofData(arguments[0]);
             case "newBatch" -> batch = (StorageBatch) result;

@@ -37,8 +37,7 @@ public final class LimitMetrics {
   public void register(PrometheusRegistry registry) {
     GaugeWithCallback.builder()
         .name("raftwood_database_bytes")
-        .help(
-            "Estimated bytes of a database's names and values, in the groups that this node leads.")
+        .help("Bytes of a database's names and values, in the groups that this node leads.")
         .labelNames("group", "database")
         .callback(this::reportSizes)
         .register(registry);

@@ -94,6 +94,8 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
             }
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+          } finally {
+            evictor.release();
           }
         });
   }
@@ -104,6 +106,7 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
       evictor.round(System.nanoTime(), memory);
       failing = false;
     } catch (RuntimeException e) {
+      evictor.release();
       // Contained: a round reads replicated rows, so it would crash each leader in turn.
       Throwable cause = Futures.cause(e);
       boolean stopped =

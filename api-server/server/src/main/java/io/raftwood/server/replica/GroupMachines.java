@@ -11,6 +11,7 @@ import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.machine.RecordMover;
 import io.raftwood.kv.machine.SweepMachine;
@@ -100,6 +101,7 @@ public record GroupMachines(
         redis,
         new FlushMachine(),
         new EvictionMachine(),
+        new MeasurementMachine(),
         new SubscriptionMachine(),
         trees,
         new SweepMachine(TRIMS),

@@ -1,13 +1,18 @@
 package io.raftwood.redis.eviction;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.machine.MeasurementMachine;
+import io.raftwood.kv.object.MeasuringWalk;
 import io.raftwood.kv.object.SizeSurvey.Weighed;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.storage.StorageView;
 import java.util.List;
@@ -21,9 +26,11 @@ final class DatabaseShard {
   private final Id id;
   private final EvictionHost host;
   private final SizeMeter meter = new SizeMeter();
+  private final MeasuringWalk walk = new MeasuringWalk();
   private final VictimPool pool;
   private final EvictionShare share;
   private CompletableFuture<Long> inFlight = CompletableFuture.completedFuture(0L);
+  private CompletableFuture<Bytes> measuring = CompletableFuture.completedFuture(Bytes.EMPTY);
   private boolean idle;
   private boolean mayEvict;
   private long bytes;
@@ -40,7 +47,8 @@ final class DatabaseShard {
         new VictimPool(id.database(), id.limit().policy(), id.ownership().in(id.database()));
   }
 
-  void measure(StorageView group) {
+  void measure(EvictionHost.Replica replica) {
+    StorageView group = replica.rows();
     // Asked first: a size from before the last eviction must not lead to another.
     idle = inFlight.isDone();
     if (idle) {
@@ -50,13 +58,34 @@ final class DatabaseShard {
       leavingObjects = List.of();
       leavingBytes = 0;
     }
-    bytes =
-        meter.measure(
-            Databases.in(id.database(), group),
-            id.ownership().in(id.database()),
-            Position.read(group).revision());
+    StorageView rows = Databases.in(id.database(), group);
+    // A survey must not sample objects whose bytes are about to be in the totals.
+    boolean steps = measuring.isDone();
+    if (steps) {
+      meter.advance(rows, id.ownership().in(id.database()), Position.read(group).revision());
+    }
+    bytes = meter.bytes(rows);
+    if (steps && Feature.BYTE_COUNTS.isEnabledAt(LevelRow.read(group))) {
+      logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
+    }
     mayEvict =
         id.database() != 0 || host.allowsFlush().orElseGet(() -> SharedMark.isRedisAlone(group));
+  }
+
+  /** If the command fails, the walk comes to its objects again. */
+  private void logMeasurements(EvictionHost.Replica replica, List<MeasuringWalk.Result> results) {
+    if (!results.isEmpty()) {
+      results.forEach(result -> meter.forget(result.weighed()));
+      Command command =
+          MeasurementMachine.command(
+              id.database(), results.stream().map(MeasuringWalk.Result::measurement).toList());
+      measuring = replica.log().apply(command.routedBy(id.ownership().epoch()));
+    }
+  }
+
+  /** Lets go of the tablet until the next round. */
+  void release() {
+    walk.close();
   }
 
   UsageReport.Part part() {

@@ -70,13 +70,16 @@ public final class Evictor {
         limits.stream().anyMatch(DatabaseLimit::isSet) ? host.groups() : List.of();
     allocate(limits.stream().anyMatch(DatabaseLimit::evicts), memory);
     Map<DatabaseShard.Id, EvictionHost.Replica> led = led(limits, groups);
+    shards.forEach(
+        (id, shard) -> {
+          if (!led.containsKey(id)) {
+            shard.release();
+          }
+        });
     shards.keySet().retainAll(led.keySet());
     led.forEach(
         (id, replica) ->
-            shards
-                .computeIfAbsent(id, key -> new DatabaseShard(key, host))
-                .measure(replica.rows()));
-
+            shards.computeIfAbsent(id, key -> new DatabaseShard(key, host)).measure(replica));
     for (int left = inbox.size(); left > 0; left--) {
       Bytes report = inbox.remove();
       inboxBytes.release(report.length());
@@ -94,6 +97,11 @@ public final class Evictor {
     if (!after.isEmpty()) {
       host.broadcast(after);
     }
+  }
+
+  /** Lets tablets close: for the thread of the rounds, after one that failed and after the last. */
+  public void release() {
+    shards.values().forEach(DatabaseShard::release);
   }
 
   /** A quarter is for samples. */

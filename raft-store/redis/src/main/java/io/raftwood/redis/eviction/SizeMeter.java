@@ -5,7 +5,8 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 
 /**
- * Keeps the size of a database in one group current, by one survey after another. Not thread-safe.
+ * Keeps the estimate for the unmeasured objects of a database in one group current, by one survey
+ * after another. Not thread-safe.
  */
 final class SizeMeter {
   private static final int DENSITY = 1024;
@@ -13,10 +14,14 @@ final class SizeMeter {
   private static final long WORK_MAX = 32_768;
   private static final long WORK_PER_WRITE = 16;
 
+  /** The first few slots may be far heavier than the rest, and must not evict keys. */
+  private static final int TRUSTED_STEPS = 10;
+
   private SizeSurvey running = new SizeSurvey(DENSITY);
   private SizeSurvey latest = running;
   private long begunAt = -1;
   private long measuredAt;
+  private long steps;
 
   /** Negative after a large object has cost more than one step's work. */
   private long credit;
@@ -28,8 +33,12 @@ final class SizeMeter {
     }
   }
 
-  /** Takes a bounded step, and returns the bytes. A group without writes needs no new survey. */
-  long measure(StorageView database, Ownership ownership, long revision) {
+  long bytes(StorageView database) {
+    return latest.bytes(database, steps >= TRUSTED_STEPS);
+  }
+
+  /** Takes a bounded step. A group without writes needs no new survey. */
+  void advance(StorageView database, Ownership ownership, long revision) {
     if (running.isComplete() && revision != begunAt) {
       running = new SizeSurvey(DENSITY);
       begunAt = revision;
@@ -43,9 +52,9 @@ final class SizeMeter {
       credit -= running.advance(database, ownership, credit);
     }
     measuredAt = revision;
+    steps++;
     if (running.isComplete()) {
       latest = running;
     }
-    return latest.bytes(database);
   }
 }

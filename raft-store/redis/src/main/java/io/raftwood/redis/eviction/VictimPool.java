@@ -39,7 +39,7 @@ final class VictimPool {
 
   private record Candidate(KeySampler.Key key, long lastUse) {}
 
-  /** The keys for one command, their estimated size, and the objects among them. */
+  /** The keys for one command, their size, and the unmeasured objects among them. */
   record Batch(List<Eviction.Victim> victims, long bytes, List<Weighed> objects) {}
 
   VictimPool(int database, EvictionPolicy policy, Ownership ownership) {
@@ -107,6 +107,9 @@ final class VictimPool {
         rows.get(head).map(ObjectRow::decode).filter(row -> row.modRevision() == key.modRevision());
     if (object.isEmpty()) {
       return 0;
+    }
+    if (object.get().count().measured()) {
+      return object.get().count().bytes();
     }
     ElementSample sample = new ElementSample(rows, object.get());
     workLeft -= sample.work();

@@ -9,6 +9,7 @@ import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.ByteBudget;
@@ -33,13 +34,12 @@ import java.util.stream.Stream;
 
 /** A node that leads one group in memory. The test runs its rounds. */
 final class LimitedNode implements EvictionHost {
-  final InMemoryRedis redis = new InMemoryRedis(FeatureLevel.NEWEST, new EvictionMachine());
+  final InMemoryRedis redis;
   final LimitGate gate = new LimitGate(Duration.ofHours(1));
   final Evictor evictor = new Evictor(this, gate);
   final ByteBudget memory = new ByteBudget(Long.MAX_VALUE);
   final List<UsageReport> sent = new ArrayList<>();
-  final ReplicatedRedisStore store =
-      new ReplicatedRedisStore(redis, redis, StorePolicy.flushing(any -> true), () -> false, gate);
+  final ReplicatedRedisStore store;
   Optional<Boolean> allowFlush = Optional.empty();
 
   /** Holds evictions back once their keys are chosen. */
@@ -49,6 +49,17 @@ final class LimitedNode implements EvictionHost {
       new ArrayList<>(Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE));
 
   private long nanos;
+
+  LimitedNode() {
+    this(FeatureLevel.NEWEST);
+  }
+
+  LimitedNode(int level) {
+    redis = new InMemoryRedis(level, new EvictionMachine(), new MeasurementMachine());
+    store =
+        new ReplicatedRedisStore(
+            redis, redis, StorePolicy.flushing(any -> true), () -> false, gate);
+  }
 
   /** Runs a round in each of so many seconds. */
   void pass(int seconds) {

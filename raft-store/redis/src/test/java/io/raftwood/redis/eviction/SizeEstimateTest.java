@@ -7,16 +7,19 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.entry.KernelCommand;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both the census and a leader's running estimate are within a fifth for skewed mixes. */
+/** For objects that are not measured, the census and a leader's estimate are within a fifth. */
 class SizeEstimateTest {
-  private final LimitedNode node = new LimitedNode();
+  private final LimitedNode node = new LimitedNode(FeatureLevel.RELEASE_1_2);
 
   @Test
   void smallHashesBesideOneHugeSet() {
@@ -90,6 +93,40 @@ class SizeEstimateTest {
     node.repeat(1, 500, push + "v");
     node.repeat(1, 500, push + "v".repeat(2000));
     assertSize(1_000_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rpush queue ", "xadd queue * f "})
+  void oneLargeElementStandsForNoOthers(String push) {
+    node.repeat(1, 1, push + "v".repeat(900_000));
+    node.repeat(1, 4000, push + "v");
+    node.repeat(1, 1, push + "v".repeat(900_000));
+    node.limit(1, 1L << 30, EvictionPolicy.NOEVICTION);
+    node.rounds(10);
+    assertThat(node.evictor.board().bytes(1)).isBetween(900_000L, 2_000_000L);
+  }
+
+  @Test
+  void pushesBehindALargeElementAreNotTakenForLarge() {
+    node.repeat(1, 6000, "hset h# f v");
+    node.call(1, "rpush queue " + "v".repeat(300_000));
+    assertSize(348_000);
+    node.repeat(1, 50, "rpush queue v");
+    node.rounds(1);
+    assertThat(node.evictor.board().bytes(1)).isCloseTo(348_000, withinPercentage(20));
+  }
+
+  @Test
+  void nothingCountsTwiceWhileObjectsAreMeasured() {
+    node.repeat(1, 100, "hset heavy# f " + "v".repeat(20_000));
+    node.repeat(1, 4000, "hset light# f v");
+    long bytes = 100 * 20_011 + 4000 * 12;
+    node.limit(1, bytes * 6 / 5, EvictionPolicy.ALLKEYS_LRU);
+    node.rounds(20);
+    node.redis.apply(new KernelCommand.RaiseLevel(Feature.BYTE_COUNTS.level()).toCommand());
+    node.rounds(20);
+    assertThat(node.keys(1)).isEqualTo(4100);
+    assertThat(node.evictor.board().bytes(1)).isEqualTo(bytes);
   }
 
   private void assertSize(long bytes) {

@@ -109,6 +109,7 @@ class ListsTest {
 
   @Test
   void rowsKeepTheirFormat() {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_2);
     GoldenFile golden = GoldenFile.read("lists-1.hex");
     call("rpush q a b");
     call("lpush q z");

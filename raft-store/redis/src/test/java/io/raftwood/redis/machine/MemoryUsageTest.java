@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.GenericCommand;
@@ -23,12 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code MEMORY USAGE} reports, and what it is charged. */
+/** What {@code MEMORY USAGE} reports, and what it is charged for an object that is not measured. */
 class MemoryUsageTest {
   private static final int MIB = 1 << 20;
   private static final String ALL = "memory usage h samples 0";
 
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private final InMemoryRedis redis = new InMemoryRedis(FeatureLevel.RELEASE_1_2);
 
   private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
@@ -74,6 +75,15 @@ class MemoryUsageTest {
       String script = "redis.call('select', ARGV[1]) return redis.call('memory', 'usage', 'h')";
       assertThat(redis.call("eval", script, "0", "" + database)).isEqualTo(number(5 + database));
     }
+  }
+
+  @Test
+  void aMeasuredObjectGivesItsCountWithoutAnElementBeingRead() {
+    InMemoryRedis counting = new InMemoryRedis();
+    counting.call("rpush", "l", "a", "b", "c", "d", "e", "v".repeat(MIB));
+    long before = counting.tablet().bytesRead();
+    assertThat(counting.call("memory", "usage", "l")).isEqualTo(number(1 + 6 * 8 + 5 + MIB));
+    assertThat(counting.tablet().bytesRead() - before).isLessThan(1000);
   }
 
   private void storeHashOfEightMib() {

@@ -14,6 +14,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisReply;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@link RedisComparisonIT} cannot show of streams: time, size, work and rows. */
 class StreamsTest {
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private InMemoryRedis redis = new InMemoryRedis();
 
   /** The reply as clients of RESP2 get it, on one line. */
   private String call(String call) {
@@ -409,6 +410,7 @@ class StreamsTest {
 
   @Test
   void theRowsAndItemsAreFixed() throws IOException {
+    redis = new InMemoryRedis(FeatureLevel.RELEASE_1_2);
     call("xadd s 1-1 f v");
     call("xadd s 1-2 a 1 b 2");
     call("xadd s 1-3 f v");

@@ -15,7 +15,7 @@ import java.util.List;
  * What one group has of a database.
  *
  * @param keys strings and objects, expired ones until they are purged
- * @param bytes of names and values. No row counts those of elements, so a sample gives them
+ * @param bytes of names and values. A sample gives those of objects that are not measured
  */
 public record DatabaseSize(int database, long keys, long bytes) {
   /** Asks a group for the sizes of the databases of which it has keys. */
@@ -40,7 +40,7 @@ public record DatabaseSize(int database, long keys, long bytes) {
   /** Further steps search for the large objects that the count of elements points to. */
   private static final int STEPS_MAX = 10;
 
-  /** Estimates the databases of which {@code group} has keys. */
+  /** The databases of which {@code group} has keys. */
   public static List<DatabaseSize> of(StorageView group, Ownership ownership) {
     List<Integer> used =
         Databases.used(group).stream()
@@ -55,7 +55,8 @@ public record DatabaseSize(int database, long keys, long bytes) {
       do {
         work += survey.advance(rows, ownership.in(database), step);
       } while (work < STEPS_MAX * step && !survey.isComplete() && !survey.isRepresentative(rows));
-      sizes.add(new DatabaseSize(database, Databases.size(database, group), survey.bytes(rows)));
+      sizes.add(
+          new DatabaseSize(database, Databases.size(database, group), survey.bytes(rows, true)));
     }
     return sizes;
   }

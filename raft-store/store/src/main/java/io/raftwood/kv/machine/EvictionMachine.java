@@ -18,7 +18,9 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 
-/** Applies an {@link Eviction}. It knows no sizes, so no estimate decides an outcome. Stateless. */
+/**
+ * Applies an {@link Eviction}. It knows no limits, so no estimate decides an outcome. Stateless.
+ */
 public final class EvictionMachine implements Machine {
 
   @Override

@@ -61,8 +61,9 @@ final class RecordSweeps {
   }
 
   private static Optional<KeyRange> countObject(ApplyContext context, Bytes key, Bytes value) {
-    int slot = context.ownership().rule().slotOf(ObjectKeys.name(key));
-    Catalogue.changeObjects(Catalogues.half(context, slot), 1, ObjectRow.decode(value).size());
+    Bytes name = ObjectKeys.name(key);
+    int slot = context.ownership().rule().slotOf(name);
+    Catalogue.changeObjects(Catalogues.half(context, slot), ObjectRow.decode(value).figures(name));
     return Optional.empty();
   }
 

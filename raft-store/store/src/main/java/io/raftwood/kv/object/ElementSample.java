@@ -4,6 +4,8 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The sizes of some elements of one object: of all, if it is small. */
@@ -18,9 +20,12 @@ public final class ElementSample {
   private static final int SEEK_WORK = 32;
   private static final int BYTES_PER_WORK = 1024;
 
+  /** One of so many, the heaviest, stand for no others: one huge value would count many times. */
+  private static final int ROWS_PER_OUTLIER = 32;
+
   private final StorageView view;
   private final ObjectRow object;
-  private long rows;
+  private final List<Long> sizes = new ArrayList<>();
   private long bytes;
   private int seeks;
 
@@ -62,20 +67,30 @@ public final class ElementSample {
             backward ? view.scanBackward(range) : view.scan(range),
             object.type().isSequence(),
             Optional.empty())) {
-      for (int i = 0; i < rowsMax && bytes < bytesEnd && elements.nextStored(); i++) {
-        rows++;
-        bytes += elements.name().length() + elements.value().length();
+      // One element alone would be an outlier, and say nothing about the others.
+      for (int i = 0;
+          i < rowsMax && (bytes < bytesEnd || sizes.size() < 2) && elements.nextStored();
+          i++) {
+        long size = elements.name().length() + (long) elements.value().length();
+        sizes.add(size);
+        bytes += size;
       }
     }
   }
 
   /** The estimate for the names and values of all elements. */
   public long objectBytes() {
-    return Math.round((double) bytes / Math.max(1, rows) * object.size());
+    return bytes + Math.round(typicalBytes() * Math.max(0, object.size() - sizes.size()));
+  }
+
+  /** The estimate for an element that was not read. */
+  double typicalBytes() {
+    int typical = sizes.size() - (sizes.size() + ROWS_PER_OUTLIER - 1) / ROWS_PER_OUTLIER;
+    return sizes.stream().sorted().limit(typical).mapToLong(size -> size).average().orElse(0);
   }
 
   /** What the sample has cost, in steps of a cursor. */
   public long work() {
-    return (long) seeks * SEEK_WORK + rows + bytes / BYTES_PER_WORK;
+    return (long) seeks * SEEK_WORK + sizes.size() + bytes / BYTES_PER_WORK;
   }
 }

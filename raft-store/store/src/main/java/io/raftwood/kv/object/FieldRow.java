@@ -50,6 +50,15 @@ final class FieldRow {
     return reader.rest();
   }
 
+  static int valueLength(Bytes row) {
+    if (!isExtended(row)) {
+      return Math.max(0, row.length() - 1);
+    }
+    ByteReader reader = afterSerial(row);
+    reader.varint();
+    return reader.remaining();
+  }
+
   private static boolean isExtended(Bytes row) {
     return !row.isEmpty() && row.at(0) == EXTENDED;
   }

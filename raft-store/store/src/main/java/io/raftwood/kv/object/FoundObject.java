@@ -10,6 +10,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A read-only view of an existing object and its elements, without expired fields. */
 public final class FoundObject {
@@ -61,6 +62,11 @@ public final class FoundObject {
   /** The number of elements: at least 1, except in a stream. */
   public long size() {
     return row.size() - expiredFields();
+  }
+
+  /** The bytes of its elements, expired fields included, if they are counted. */
+  public OptionalLong bytes() {
+    return row.count().measured() ? OptionalLong.of(row.count().bytes()) : OptionalLong.empty();
   }
 
   /** How many fields have expired and await the purge. */

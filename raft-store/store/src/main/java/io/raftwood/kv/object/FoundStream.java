@@ -93,7 +93,7 @@ public sealed class FoundStream permits StoredStream {
   }
 
   /** Rows before the first entry may be waiting for a purge. */
-  private Optional<Bytes> entryRow(StreamId id) {
+  Optional<Bytes> entryRow(StreamId id) {
     return length == 0 || id.isBefore(firstId) ? Optional.empty() : object.view().get(key(id));
   }
 
@@ -154,6 +154,15 @@ public sealed class FoundStream permits StoredStream {
   /** Like {@link #entries}, but reads only the IDs. */
   public boolean ids(StreamId from, StreamId to, boolean backward, Predicate<StreamId> more) {
     return rows(from, to, scan(backward), (id, row) -> more.test(id));
+  }
+
+  /** Walks over the IDs of all entries, each with the bytes that it counts for. */
+  public void sizes(boolean backward, BiPredicate<StreamId, Long> more) {
+    rows(
+        StreamId.MIN,
+        StreamId.MAX,
+        scan(backward),
+        (id, row) -> more.test(id, ElementRows.bytes(object.type(), row.key(), row.value())));
   }
 
   private boolean rows(

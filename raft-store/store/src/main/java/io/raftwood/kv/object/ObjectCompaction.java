@@ -68,7 +68,7 @@ record ObjectCompaction(StorageBatch batch, EntryBudget budget) {
   }
 
   private ObjectRow moved(ObjectRow row, List<Map.Entry<Bytes, Bytes>> rows) {
-    long number = StoredObject.nextNumber(batch);
+    long number = Heads.nextNumber(batch);
     for (Map.Entry<Bytes, Bytes> old : rows) {
       batch.delete(old.getKey());
       batch.put(ObjectKeys.renumbered(old.getKey(), number), old.getValue());

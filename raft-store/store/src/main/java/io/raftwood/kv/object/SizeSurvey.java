@@ -19,10 +19,10 @@ import java.util.Queue;
 import java.util.TreeMap;
 
 /**
- * Estimates the bytes of a database in one group. Strings are counted, but no row counts the bytes
- * of elements. So this walks over the objects' heads, in steps, and draws a sample that is
- * stratified by type and length. Large objects are kept by name: one of them can outweigh all
- * others, and go at once. Not thread-safe.
+ * The bytes of a database in one group. Those of strings and measured objects are counted. For the
+ * other objects, this walks over the heads, in steps, and draws a sample that is stratified by type
+ * and length. Large objects are kept by name: one of them can outweigh all others, and go at once.
+ * Not thread-safe.
  */
 public final class SizeSurvey {
   private static final int LARGE_MAX = 64;
@@ -59,10 +59,16 @@ public final class SizeSurvey {
   /** An object, with the estimated bytes of its elements. */
   public record Weighed(Bytes head, long elements, long bytes) {}
 
-  private record Large(Bytes head, long created, double bytesPerElement) {}
+  private record Large(Weighed seen, long created, double typicalBytes) {
+    double bytesWith(long elements) {
+      return elements < seen.elements()
+          ? (double) seen.bytes() * elements / seen.elements()
+          : seen.bytes() + typicalBytes * (elements - seen.elements());
+    }
+  }
 
-  /** The bytes of the large objects now, and the counts of the others. */
-  private record Present(double largeBytes, long objects, long elements) {}
+  /** The bytes of the measured and of the large objects now, and the counts of the others. */
+  private record Present(long countedBytes, double largeBytes, long objects, long elements) {}
 
   private static final class Stratum {
     private long objects;
@@ -102,11 +108,11 @@ public final class SizeSurvey {
   /** Walks on for about {@code workMax} steps of a cursor; returns how many it took. */
   public long advance(StorageView database, Ownership ownership, long workMax) {
     Catalogue.Objects all = Catalogue.objects(database);
-    complete |= all.count() == 0;
+    complete |= all.unmeasured() == 0;
     if (complete) {
       return 0;
     }
-    long largeFrom = Math.max(LARGE_ELEMENTS, all.elements() / LARGE_MAX);
+    long largeFrom = Math.max(LARGE_ELEMENTS, all.unmeasuredElements() / LARGE_MAX);
     long work = 0;
     try (StorageCursor heads = database.scan(ahead)) {
       while (heads.next()) {
@@ -116,8 +122,9 @@ public final class SizeSurvey {
           return work;
         }
         work += 1 + head.length() / 256;
-        if (!ForeignRows.isForeign(ownership, head)) {
-          work += visit(database, head, ObjectRow.decode(heads.value()), largeFrom);
+        ObjectRow object = ObjectRow.decode(heads.value());
+        if (!object.count().measured() && !ForeignRows.isForeign(ownership, head)) {
+          work += visit(database, head, object, largeFrom);
         }
       }
     }
@@ -134,14 +141,15 @@ public final class SizeSurvey {
     if (stratum.objects >= stratum.nextSampled || object.size() >= largeFrom) {
       ElementSample sample = new ElementSample(database, object);
       long bytes = sample.objectBytes();
+      Weighed weighed = new Weighed(head, object.size(), bytes);
       work = sample.work();
       if (object.size() >= largeFrom
           ? large.size() < 2 * LARGE_MAX
           : bytes >= LARGE_BYTES && stratum.objects < RARE && large.size() < LARGE_MAX) {
-        large.add(new Large(head, object.created(), (double) bytes / object.size()));
+        large.add(new Large(weighed, object.created(), sample.typicalBytes()));
         return work;
       }
-      stratum.add(new Weighed(head, object.size(), bytes), density / DENSITY_PER_OUTLIER);
+      stratum.add(weighed, density / DENSITY_PER_OUTLIER);
       stratum.nextSampled = stratum.objects + 1 + stratum.objects / density;
     }
     stratum.objects++;
@@ -152,11 +160,11 @@ public final class SizeSurvey {
     return work;
   }
 
-  /** Takes out a removed object. By the counts alone, it would pass for an average one. */
+  /** Takes out an object that goes or is measured. By the counts, it would be an average one. */
   public void forget(Weighed removed) {
     Bytes head = removed.head();
     if ((complete || head.compareTo(ahead.from()) < 0)
-        && large.stream().noneMatch(one -> one.head().equals(head))) {
+        && large.stream().noneMatch(one -> one.seen().head().equals(head))) {
       objects = Math.max(0, objects - 1);
       elements = Math.max(0, elements - removed.elements());
       removedBytes += ObjectKeys.name(head).length() + removed.bytes();
@@ -183,13 +191,17 @@ public final class SizeSurvey {
     return Math.abs(actual - expected) <= DRIFT_MAX * actual;
   }
 
-  /** The bytes of all names and values, scaled to what {@code database} has now. */
-  public long bytes(StorageView database) {
+  /**
+   * The bytes of all names and values, scaled to what {@code database} has now.
+   *
+   * @param extrapolates whether a walk that is not complete stands for the whole
+   */
+  public long bytes(StorageView database, boolean extrapolates) {
     Present now = present(database);
     double byObjects = (double) now.objects() / Math.max(1, objects);
     double scale =
         Math.min(
-            complete ? Math.min(GROWTH_MAX, byObjects) : byObjects,
+            extrapolates && !complete ? byObjects : Math.min(GROWTH_MAX, byObjects),
             (now.elements() + 1.0) / (elements + 1));
     double typical =
         nameBytes
@@ -200,26 +212,28 @@ public final class SizeSurvey {
         Math.min(1, scale) * Math.max(0, typical + outliers)
             + Math.max(0, scale - 1) * Math.max(0, typical);
     double unseen = Math.max(0, now.elements() - scale * elements) * UNSEEN_ELEMENT_BYTES;
-    return Catalogue.totals(database).keys().size() + Math.round(now.largeBytes() + seen + unseen);
+    return Catalogue.totals(database).keys().size()
+        + now.countedBytes()
+        + Math.round(now.largeBytes() + seen + unseen);
   }
 
   private Present present(StorageView database) {
     Catalogue.Objects all = Catalogue.objects(database);
-    long otherObjects = all.count();
-    long otherElements = all.elements();
+    long otherObjects = all.unmeasured();
+    long otherElements = all.unmeasuredElements();
     double bytes = 0;
     for (Large one : large) {
       Optional<ObjectRow> row =
           database
-              .get(one.head())
+              .get(one.seen().head())
               .map(ObjectRow::decode)
-              .filter(found -> found.created() == one.created());
+              .filter(found -> found.created() == one.created() && !found.count().measured());
       if (row.isPresent()) {
         otherObjects--;
         otherElements -= row.get().size();
-        bytes += ObjectKeys.name(one.head()).length() + one.bytesPerElement() * row.get().size();
+        bytes += ObjectKeys.name(one.seen().head()).length() + one.bytesWith(row.get().size());
       }
     }
-    return new Present(bytes, Math.max(0, otherObjects), Math.max(0, otherElements));
+    return new Present(all.bytes(), bytes, Math.max(0, otherObjects), Math.max(0, otherElements));
   }
 }

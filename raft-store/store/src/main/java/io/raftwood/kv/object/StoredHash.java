@@ -57,7 +57,7 @@ final class StoredHash {
     Bytes before = old.orElse(Bytes.EMPTY);
     long serial =
         serial(isNew ? 0 : FieldRow.serial(before), Math.max(field.length(), value.length()));
-    batch.put(key, FieldRow.encode(serial, expiryMillis, value));
+    object.elements().put(key, old, FieldRow.encode(serial, expiryMillis, value));
     reindex(field, FieldRow.expiryMillis(before), expiryMillis);
     return isNew;
   }
@@ -83,14 +83,14 @@ final class StoredHash {
   boolean remove(Bytes field) {
     Bytes key = ObjectKeys.element(head().number(), field);
     Optional<Bytes> old = batch.get(key).filter(this::isLive);
-    old.ifPresent(row -> delete(key, field, FieldRow.expiryMillis(row)));
+    old.ifPresent(row -> delete(key, field, row));
     return old.isPresent();
   }
 
-  private void delete(Bytes key, Bytes field, long expiryMillis) {
-    batch.delete(key);
+  private void delete(Bytes key, Bytes field, Bytes row) {
+    object.elements().remove(key, row);
     object.change(head().plus(-1), 1);
-    reindex(field, expiryMillis, 0);
+    reindex(field, FieldRow.expiryMillis(row), 0);
   }
 
   private void reindex(Bytes field, long before, long next) {
@@ -124,10 +124,11 @@ final class StoredHash {
         }
         Bytes field = expiries.field(batch, rows.key());
         Bytes key = ObjectKeys.element(head().number(), field);
-        budget.take(field.length() + (long) batch.get(key).orElseThrow().length());
+        Bytes row = batch.get(key).orElseThrow();
+        budget.take(field.length() + (long) row.length());
         // The batch keeps the key.
         context.budget().take(key.length());
-        delete(key, field, earliest);
+        delete(key, field, row);
         expiredRemoved++;
       }
     }

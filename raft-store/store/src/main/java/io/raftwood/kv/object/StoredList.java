@@ -5,7 +5,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
-import io.raftwood.storage.StorageBatch;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,14 +44,34 @@ public record StoredList(StoredObject object) {
     reshape(first, size);
   }
 
-  /** Removes {@code count} elements, which must exist, at an end, without reading them. */
-  public void remove(ListEnd end, long count) {
+  /** Removes the elements at an end that were read as {@code values}. */
+  public void pop(ListEnd end, List<Bytes> values) {
+    discount(values.size(), values.stream().mapToLong(Bytes::length).sum());
+    remove(end, values.size());
+  }
+
+  /** Removes {@code count} elements, which must exist, at an end, and is charged for no read. */
+  public void trim(ListEnd end, long count) {
+    discountUnread(end == ListEnd.LEFT ? 0 : size() - count, count);
+    remove(end, count);
+  }
+
+  private void discount(long count, long valueBytes) {
+    object.elements().discount(count * Long.BYTES + valueBytes);
+  }
+
+  private void discountUnread(long index, long count) {
+    ObjectRow row = object.row().orElseThrow();
+    long from = row.firstPosition() + index;
+    object.elements().discountUnread(count, i -> ObjectKeys.position(row.number(), from + i));
+  }
+
+  private void remove(ListEnd end, long count) {
     ObjectRow row = object.row().orElseThrow();
     long first = row.firstPosition();
     long from = end == ListEnd.LEFT ? first : first + row.size() - count;
-    StorageBatch batch = object.batch();
     for (long position = from; position < from + count; position++) {
-      batch.delete(ObjectKeys.position(row.number(), position));
+      object.elements().removeDiscounted(ObjectKeys.position(row.number(), position));
     }
     reshape(end == ListEnd.LEFT ? first + count : first, row.size() - count);
   }
@@ -60,14 +79,17 @@ public record StoredList(StoredObject object) {
   /**
    * Puts {@code values}, the outermost first, in the place of {@code count} elements at an end.
    * Rows that are written again are not deleted first.
+   *
+   * @param valueBytes the sum of the lengths of those elements
    */
-  public void replaceEnd(ListEnd end, long count, List<Bytes> values) {
+  public void replaceEnd(ListEnd end, long count, long valueBytes, List<Bytes> values) {
+    discount(count, valueBytes);
     int overwritten = (int) Math.min(count, values.size());
     int added = values.size() - overwritten;
     remove(end, count - overwritten);
     long size = size();
     for (int i = 0; i < overwritten; i++) {
-      set(end == ListEnd.LEFT ? i : size - 1 - i, values.get(added + i));
+      overwrite(end == ListEnd.LEFT ? i : size - 1 - i, values.get(added + i));
     }
     for (int i = added - 1; i >= 0; i--) {
       push(end, List.of(values.get(i)));
@@ -80,6 +102,11 @@ public record StoredList(StoredObject object) {
 
   /** Replaces the element at {@code index}, which must exist. */
   public void set(long index, Bytes value) {
+    discountUnread(index, 1);
+    overwrite(index, value);
+  }
+
+  private void overwrite(long index, Bytes value) {
     ObjectRow row = object.row().orElseThrow();
     put(row, row.firstPosition() + index, value);
   }
@@ -94,8 +121,8 @@ public record StoredList(StoredObject object) {
 
   private void put(ObjectRow row, long position, Bytes value) {
     object
-        .batch()
-        .put(
+        .elements()
+        .add(
             ObjectKeys.position(row.number(), position),
             new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
   }

@@ -39,6 +39,10 @@ public final class StoredMembers {
     return batch.get(key).map(FieldRow::value);
   }
 
+  private static Bytes row(Bytes score) {
+    return score.isEmpty() ? Bytes.EMPTY : FieldRow.encode(0, 0, score);
+  }
+
   /** Returns whether the member is new. */
   boolean put(Bytes member, Bytes score) {
     Bytes key = key(member);
@@ -57,12 +61,12 @@ public final class StoredMembers {
     ObjectRow row = head().plus(old.isEmpty() ? 1 : 0);
     if (row.type() == ObjectType.SET) {
       if (old.isEmpty() || rereads || MeteredBatch.chargesWrites(batch)) {
-        batch.put(key, Bytes.EMPTY);
+        object.elements().put(key, old.map(StoredMembers::row), Bytes.EMPTY);
       }
       object.change(row, 0);
       return;
     }
-    batch.put(key, FieldRow.encode(0, 0, score));
+    object.elements().put(key, old.map(StoredMembers::row), row(score));
     row = ScoreBands.added(row, score.concat(member));
     object.change(order(row, member, old, Optional.of(score)), old.isPresent() ? 1 : 0);
   }
@@ -72,7 +76,7 @@ public final class StoredMembers {
     Bytes key = key(member);
     Optional<Bytes> old = read(key);
     if (old.isPresent()) {
-      batch.delete(key);
+      object.elements().remove(key, row(old.get()));
       ObjectRow row = head().plus(-1);
       boolean sorted = row.type() == ObjectType.SORTED_SET;
       object.change(sorted ? order(row, member, old, Optional.empty()) : row, 1);
@@ -89,7 +93,7 @@ public final class StoredMembers {
     ObjectRow row = head();
     new ScoreRows(row, branches).remove(batch, places);
     for (Bytes place : places) {
-      batch.delete(key(place.slice(Double.BYTES)));
+      object.elements().remove(key(place.slice(Double.BYTES)), row(place.slice(0, Double.BYTES)));
       row = ScoreBands.removed(row, place);
     }
     object.change(row.plus(-places.size()), places.size());

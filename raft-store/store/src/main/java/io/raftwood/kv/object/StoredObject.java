@@ -1,7 +1,5 @@
 package io.raftwood.kv.object;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
@@ -30,7 +28,6 @@ import java.util.function.BiConsumer;
  * exist, unless its type {@linkplain ObjectType#mayBeEmpty allows it}.
  */
 public final class StoredObject {
-  private static final int FORMAT = 1;
 
   /** Objects up to this size are removed at once if the budget allows; others by a purge. */
   private static final int REMOVED_AT_ONCE = 64;
@@ -39,6 +36,7 @@ public final class StoredObject {
   private final StorageBatch batch;
   private final Bytes name;
   private final BranchBuffer branches;
+  private final ElementRows elements;
   private final StoredHash hash;
 
   /** The head as it stands in the batch, expired or not. */
@@ -64,6 +62,7 @@ public final class StoredObject {
         Feature.METERED_WORK.isEnabledAt(context.level())
             ? BranchBuffer.writeBack()
             : BranchBuffer.writeThrough();
+    this.elements = new ElementRows(context, this);
     this.hash = new StoredHash(context, this, branches);
     this.stored = stored;
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
@@ -104,8 +103,8 @@ public final class StoredObject {
     return present.map(row -> new FoundObject(batch, row, context.clockMillis()));
   }
 
-  StorageBatch batch() {
-    return batch;
+  ElementRows elements() {
+    return elements;
   }
 
   /** {@link #found} as a row. */
@@ -140,22 +139,11 @@ public final class StoredObject {
   void begin(ObjectType type, long created) {
     removeRowsOfName();
     Bytes detail = HashDetail.initial(type, context.level());
+    long number = Heads.nextNumber(batch);
     present =
         Optional.of(
-            new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, detail));
-  }
-
-  /** A number that no object of the group has had. */
-  static long nextNumber(StorageBatch batch) {
-    long number = batch.get(ObjectKeys.LAST_NUMBER).map(StoredObject::number).orElse(0L) + 1;
-    batch.assumeUnused(ObjectKeys.rowsFrom(number));
-    batch.put(
-        ObjectKeys.LAST_NUMBER, new ByteWriter(1 + Long.BYTES).u8(FORMAT).u64(number).toBytes());
-    return number;
-  }
-
-  private static long number(Bytes row) {
-    return new ByteReader(row.slice(1)).u64();
+            new ObjectRow(
+                type, number, created, 0, 0, 0, Tombstones.NONE, detail, elements.initial()));
   }
 
   /**
@@ -264,15 +252,17 @@ public final class StoredObject {
       forget();
       return;
     }
-    ObjectRow next = present.get().written(modRevision);
+    ObjectRow next = elements.settle(present.get()).written(modRevision);
     if (removals > 0 && Feature.TOMBSTONE_BOUNDS.isEnabledAt(context.level())) {
       next = new ObjectCompaction(batch, context.budget()).after(next, removals);
     }
     removals = 0;
-    long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
-    Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
+    Catalogue.Objects change =
+        next.figures(name)
+            .minus(stored.map(row -> row.figures(name)).orElse(Catalogue.Objects.NONE));
+    Catalogues.changeObjects(context, name, change);
     // Any object may be dropped later, and an element has up to two rows.
-    context.budget().notePurgeable(2 * Math.max(0, elements));
+    context.budget().notePurgeable(2 * Math.max(0, change.elements()));
     indexExpiry(next);
     Heads.put(batch, name, next);
     stored = Optional.of(next);
@@ -304,7 +294,8 @@ public final class StoredObject {
   /** Removes the head, but not the elements. */
   private void forget() {
     if (stored.isPresent()) {
-      Catalogues.changeObjects(context, name, -1, -stored.get().size());
+      Catalogues.changeObjects(
+          context, name, Catalogue.Objects.NONE.minus(stored.get().figures(name)));
       forgetExpiry();
       Heads.delete(batch, name);
       if (!stored.get().liveAt(context.clockMillis())) {
@@ -312,6 +303,7 @@ public final class StoredObject {
         reportEnd(stored.get());
       }
     }
+    elements.forget();
     stored = Optional.empty();
     present = Optional.empty();
   }
@@ -391,7 +383,7 @@ public final class StoredObject {
     }
     replace(from.type());
     long number = present.orElseThrow().number();
-    rows.forEach(row -> batch.put(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
+    rows.forEach(row -> elements.add(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
     reshape(from.size(), from.floor(), from.detail());
     expireAt(from.expiryMillis());
     save();

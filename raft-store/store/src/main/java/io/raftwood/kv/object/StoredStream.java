@@ -41,23 +41,24 @@ public final class StoredStream extends FoundStream {
   public void append(Entry entry) {
     long added = StreamPart.increment(counters.entriesAdded());
     counters = new Counters(entry.id(), counters.maxDeletedId(), added);
-    put(entry, true);
+    put(entry, Optional.empty());
   }
 
-  /** Writes an entry that the counters cover. */
-  void put(Entry entry, boolean isNew) {
-    batch.put(key(entry.id()), Bytes.of(FORMAT).concat(entry.value()));
+  /** Writes an entry that the counters cover, in the place of the row {@code old}. */
+  void put(Entry entry, Optional<Bytes> old) {
+    stored.elements().put(key(entry.id()), old, Bytes.of(FORMAT).concat(entry.value()));
     firstId = length == 0 ? entry.id() : firstId.min(entry.id());
-    length += isNew ? 1 : 0;
+    length += old.isEmpty() ? 1 : 0;
     reshape();
   }
 
   /** Removes the entry {@code id}; returns whether there was one. */
   public boolean delete(StreamId id) {
-    if (!has(id)) {
+    Optional<Bytes> old = entryRow(id);
+    if (old.isEmpty()) {
       return false;
     }
-    batch.delete(key(id));
+    stored.elements().remove(key(id), old.get());
     if (--length == 0) {
       firstId = StreamId.MIN;
     } else if (id.equals(firstId)) {
@@ -78,10 +79,18 @@ public final class StoredStream extends FoundStream {
    *
    * @param known their IDs, or only some of them; then a purge removes the rows
    * @param kept the ID of the entry after them, unless they are all
+   * @param bytes as {@link #sizes} gives them, of these entries or, if {@code ofRest}, of the
+   *     others
    */
-  public void trim(long count, List<StreamId> known, Optional<StreamId> kept) {
+  public void trim(
+      long count, List<StreamId> known, Optional<StreamId> kept, long bytes, boolean ofRest) {
+    if (ofRest) {
+      stored.elements().discountAllBut(bytes);
+    } else {
+      stored.elements().discount(bytes);
+    }
     if (known.size() == count && context.budget().takeRemoved(count)) {
-      known.forEach(id -> batch.delete(key(id)));
+      known.forEach(id -> stored.elements().removeDiscounted(key(id)));
     } else {
       Bytes end = kept.map(this::key).orElseGet(() -> behind(key(counters.lastId())));
       ObjectPurge.askPart(batch, object.row().number(), KeyRange.of(key(firstId), end));

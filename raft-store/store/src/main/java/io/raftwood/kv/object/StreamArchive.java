@@ -154,14 +154,14 @@ public final class StreamArchive {
       stream.append(entry);
       return Landing.WRITTEN;
     }
-    boolean isNew = !stream.has(entry.id());
-    if (!isNew && !overwrite) {
+    Optional<Bytes> old = stream.entryRow(entry.id());
+    if (old.isPresent() && !overwrite) {
       return Landing.KEPT;
     }
     if (isAmongTrimmed(stream, entry.id())) {
       return Landing.REFUSED;
     }
-    stream.put(entry, isNew);
+    stream.put(entry, old);
     raise(stream, new Counters(StreamId.MIN, StreamId.MIN, stream.length()));
     return Landing.WRITTEN;
   }

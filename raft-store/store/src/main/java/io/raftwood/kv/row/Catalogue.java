@@ -3,6 +3,7 @@ package io.raftwood.kv.row;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.kv.KvStats;
@@ -24,6 +25,10 @@ import java.util.Optional;
  */
 public final class Catalogue {
   private static final int FORMAT = 1;
+
+  /** Totals with measured objects. As in a head, varints keep the length and so the price. */
+  private static final int WITH_BYTES = 2;
+
   private static final int TOTALS = 0;
   private static final int TABLE = 1;
   private static final int SLOT = 2;
@@ -37,6 +42,29 @@ public final class Catalogue {
       KeyRange.of(tableKey(Bytes.EMPTY), Bytes.of(Keyspace.CATALOGUE.tag(), SLOT + 1));
 
   private static final RowMemo<Sums> MEMO = new RowMemo<>();
+
+  private static final Layout<KvStats> PACKED_FIGURES =
+      f ->
+          new KvStats(
+              f.varint(KvStats::count), f.varint(KvStats::size), f.varint(KvStats::capacity));
+
+  private static final Layout<Objects> PACKED_OBJECTS =
+      f ->
+          new Objects(
+              f.varint(Objects::count),
+              f.varint(Objects::elements),
+              f.varint(Objects::unmeasured),
+              f.varint(Objects::unmeasuredElements),
+              f.varint(Objects::bytes));
+
+  private static final Layout<Sums> PACKED =
+      Layout.inFormat(
+          WITH_BYTES,
+          f ->
+              new Sums(
+                  f.field(Sums::keys, PACKED_FIGURES),
+                  f.field(Sums::hashes, PACKED_FIGURES),
+                  f.field(Sums::objects, PACKED_OBJECTS)));
 
   /** The row of totals. */
   private record Sums(KvStats keys, KvStats hashes, Objects objects) {
@@ -75,9 +103,30 @@ public final class Catalogue {
   /**
    * The group's object counts. Writing a new key updates this row anyway, so checking for objects
    * costs no extra read.
+   *
+   * @param unmeasured how many of the objects have heads that do not know their bytes
+   * @param bytes of the names and elements of the others
    */
-  public record Objects(long count, long elements) {
-    private static final Objects NONE = new Objects(0, 0);
+  public record Objects(
+      long count, long elements, long unmeasured, long unmeasuredElements, long bytes) {
+    public static final Objects NONE = new Objects(0, 0, 0, 0, 0);
+
+    public Objects plus(Objects other) {
+      return plus(other, 1);
+    }
+
+    public Objects minus(Objects other) {
+      return plus(other, -1);
+    }
+
+    private Objects plus(Objects other, int sign) {
+      return new Objects(
+          count + sign * other.count,
+          elements + sign * other.elements,
+          unmeasured + sign * other.unmeasured,
+          unmeasuredElements + sign * other.unmeasuredElements,
+          bytes + sign * other.bytes);
+    }
   }
 
   /** The objects of the whole group, expired ones until they are purged. */
@@ -85,13 +134,11 @@ public final class Catalogue {
     return sums(view).objects();
   }
 
-  /** Adds to the counts of objects and elements. */
-  public static void changeObjects(StorageBatch batch, long objects, long elements) {
+  /** Adds to the figures of objects. */
+  public static void changeObjects(StorageBatch batch, Objects change) {
     Sums old = sums(batch);
     chargeRepeat(batch);
-    Objects next =
-        new Objects(old.objects().count() + objects, old.objects().elements() + elements);
-    writeTotals(batch, old.keys(), old.hashes(), next);
+    writeTotals(batch, old.keys(), old.hashes(), old.objects().plus(change));
   }
 
   /** Stands where earlier releases read the totals a second time. */
@@ -112,12 +159,16 @@ public final class Catalogue {
   }
 
   private static Sums decodeSums(Bytes row) {
+    if (row.length() > TOTALS_BYTES && row.at(0) == WITH_BYTES) {
+      return PACKED.read(new ByteReader(row));
+    }
     boolean longer = row.length() > TOTALS_BYTES;
     ByteReader reader = reader(row, longer ? TOTALS_BYTES + OBJECTS_BYTES : TOTALS_BYTES);
-    return new Sums(
-        readFigures(reader),
-        readFigures(reader),
-        longer ? new Objects(reader.u64(), reader.u64()) : Objects.NONE);
+    KvStats keys = readFigures(reader);
+    KvStats hashes = readFigures(reader);
+    long count = longer ? reader.u64() : 0;
+    long elements = longer ? reader.u64() : 0;
+    return new Sums(keys, hashes, new Objects(count, elements, count, elements, 0));
   }
 
   /** Number of records of all kinds and of elements of objects; reads all rows of tables. */
@@ -241,17 +292,21 @@ public final class Catalogue {
     throw new StorageException("a table of unknown kind " + kind + ": " + table);
   }
 
-  /** Without objects the row is as it was before there were any. */
+  /** Without objects, or without measured ones, the row is as it was before there were any. */
   private static void writeTotals(
       StorageBatch batch, KvStats keys, KvStats hashes, Objects objects) {
-    ByteWriter row = new ByteWriter(TOTALS_BYTES + OBJECTS_BYTES).u8(FORMAT);
-    writeFigures(writeFigures(row, keys), hashes);
-    if (objects.count() > 0) {
-      row.u64(objects.count()).u64(objects.elements());
+    Sums sums = new Sums(keys, hashes, objects.count() > 0 ? objects : Objects.NONE);
+    ByteWriter row = new ByteWriter(TOTALS_BYTES + OBJECTS_BYTES);
+    if (sums.objects().unmeasured() < sums.objects().count()) {
+      row.raw(PACKED.encode(sums)).padTo(TOTALS_BYTES + OBJECTS_BYTES);
+    } else {
+      writeFigures(writeFigures(row.u8(FORMAT), keys), hashes);
+      if (objects.count() > 0) {
+        row.u64(objects.count()).u64(objects.elements());
+      }
     }
     Bytes encoded = row.toBytes();
     batch.put(TOTALS_KEY, encoded);
-    Sums sums = new Sums(keys, hashes, objects.count() > 0 ? objects : Objects.NONE);
     MEMO.note(batch, TOTALS_KEY, sums, encoded.length());
   }
 

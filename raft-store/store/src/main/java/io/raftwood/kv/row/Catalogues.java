@@ -97,20 +97,27 @@ public final class Catalogues {
     Catalogue.change(half, half, id, change);
   }
 
-  /** Adds to the counts of objects and elements, for the object {@code name}. */
-  public static void changeObjects(ApplyContext context, Bytes name, long objects, long elements) {
+  /** Adds to the figures of objects, for the object {@code name}. */
+  public static void changeObjects(ApplyContext context, Bytes name, Catalogue.Objects change) {
+    if (change.count() != 0
+        || change.elements() != 0
+        || !Feature.FEWER_LOOKUPS.isEnabledAt(context.level())
+        || MeteredBatch.chargesWrites(context.batch())) {
+      addObjects(context, name, change);
+    } else if (!change.equals(Catalogue.Objects.NONE)) {
+      // Only bytes have changed, and counting them must raise no price.
+      MeteredBatch.uncharged(context.batch(), () -> addObjects(context, name, change));
+    }
+  }
+
+  private static void addObjects(ApplyContext context, Bytes name, Catalogue.Objects change) {
     Ownership ownership = context.ownership();
-    boolean needless =
-        objects == 0
-            && elements == 0
-            && Feature.FEWER_LOOKUPS.isEnabledAt(context.level())
-            && !MeteredBatch.chargesWrites(context.batch());
-    if (needless || ownership.isForeign(name)) {
+    if (ownership.isForeign(name)) {
       return;
     }
-    Catalogue.changeObjects(context.batch(), objects, elements);
+    Catalogue.changeObjects(context.batch(), change);
     if (ownership.isPreparing() && SweepRow.hasCounted(context.batch(), ObjectKeys.head(name))) {
-      Catalogue.changeObjects(half(context, ownership.rule().slotOf(name)), objects, elements);
+      Catalogue.changeObjects(half(context, ownership.rule().slotOf(name)), change);
     }
   }
 }

@@ -149,6 +149,16 @@ public final class ObjectKeys {
     return KeyRange.of(place == PLACES ? end : place(number, place, 0).toBytes(), end);
   }
 
+  /** Whether a key of {@link #rows} is that of an element. */
+  public static boolean isElement(Bytes key) {
+    return key.at(PLACE_AT - 1) == ELEMENTS;
+  }
+
+  /** The length of {@link #suffixOf} for a sequence, and else of {@link #elementOf}. */
+  public static int nameLength(Bytes key, boolean ofSequence) {
+    return key.length() - PLACE_AT - (ofSequence ? 0 : PLACE_BYTES);
+  }
+
   /** The place in the key of an element's row. */
   public static long placeOf(Bytes key) {
     ByteReader reader = new ByteReader(key.slice(PLACE_AT, PLACE_AT + PLACE_BYTES));

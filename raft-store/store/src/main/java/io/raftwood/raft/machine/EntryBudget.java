@@ -23,6 +23,8 @@ public final class EntryBudget {
   /** Bounds the sum of {@link WorkAccount}s: hundreds of commands may each reach their limit. */
   private static final long WORK_MAX = 512L << 20;
 
+  private static final long PEEKED_BYTES_MAX = 16 << 20;
+
   private final Set<Bytes> lookedUp = new HashSet<>();
   private boolean suspended;
   private long ignored;
@@ -31,6 +33,7 @@ public final class EntryBudget {
   private long workLeft = WORK_MAX;
   private long removedRowsLeft = REMOVED_ROWS_MAX;
   private long removedBytesLeft = REMOVED_BYTES_MAX;
+  private long peekBytesLeft = PEEKED_BYTES_MAX;
   private long expiredFields;
   private long purgeable;
 
@@ -93,6 +96,16 @@ public final class EntryBudget {
     boolean fits = removedBytesLeft > 0;
     removedBytesLeft -= bytes;
     return fits;
+  }
+
+  /** How much more may be read uncharged, to count the bytes of what is removed. */
+  public long peekBytes() {
+    return peekBytesLeft;
+  }
+
+  /** The last row may take more than there is. */
+  public void takePeeked(long bytes) {
+    peekBytesLeft -= bytes;
   }
 
   /** Notes the work of a command or transaction that has ended, whether it was done or undone. */

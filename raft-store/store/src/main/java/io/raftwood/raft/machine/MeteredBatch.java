@@ -89,6 +89,15 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     return batch instanceof MeteredBatch metered && metered.own.chargesOnce;
   }
 
+  /** Runs {@code work}, which {@code batch} does not charge even if it is metered. */
+  public static void uncharged(StorageBatch batch, Runnable work) {
+    if (batch instanceof MeteredBatch metered) {
+      metered.account().waive(work);
+    } else {
+      work.run();
+    }
+  }
+
   @Override
   public StorageBatch within(Bytes next) {
     return new MeteredBatch(this, batch.within(next), prefix.concat(next), copies);

@@ -48,6 +48,11 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
   }
 
   @Override
+  public Optional<Bytes> peek(Bytes key) {
+    return view.peek(key);
+  }
+
+  @Override
   public void prefetch(List<Bytes> keys) {
     view.prefetch(keys);
   }

@@ -175,9 +175,8 @@ class ObjectModelTest {
     }
     long objects = model.values().stream().filter(held -> !held.isKey()).count();
     long elements = model.values().stream().mapToLong(held -> held.elements().size()).sum();
-    assertThat(Catalogue.objects(run.tablet))
-        .as(when)
-        .isEqualTo(new Catalogue.Objects(objects, elements));
+    assertThat(Catalogue.objects(run.tablet).count()).as(when).isEqualTo(objects);
+    assertThat(Catalogue.objects(run.tablet).elements()).as(when).isEqualTo(elements);
     assertThat(Catalogue.totals(run.tablet).keys().count())
         .as(when)
         .isEqualTo(model.size() - objects);

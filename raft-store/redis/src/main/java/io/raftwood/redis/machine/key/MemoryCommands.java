@@ -34,7 +34,7 @@ public final class MemoryCommands {
     }
     long data =
         found.object().isPresent()
-            ? bytes(found.object().get(), samples)
+            ? found.object().get().bytes().orElseGet(() -> estimate(found.object().get(), samples))
             : found.key().map(FoundKey::length).orElseThrow();
     return new RedisReply.Number(key.length() + data);
   }
@@ -52,7 +52,7 @@ public final class MemoryCommands {
   }
 
   /** Extrapolates from the first elements. */
-  private static long bytes(FoundObject object, int samples) {
+  private static long estimate(FoundObject object, int samples) {
     int count = (int) Math.min(samples, object.size());
     if (count == 0) {
       return 0;

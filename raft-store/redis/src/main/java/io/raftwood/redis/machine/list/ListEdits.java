@@ -62,6 +62,9 @@ public final class ListEdits {
 
   private ListEnd searchedFrom = LEFT;
 
+  /** Elements at an end: the {@code bytes} of all, and those that are pushed back. */
+  private record Moved(long bytes, List<Bytes> kept) {}
+
   private ListEdits(CommandContext context) {
     this.limits = LevelLimits.of(context.level());
     this.context = context;
@@ -107,9 +110,9 @@ public final class ListEdits {
     if (!workLimit.mayWrite(moved)) {
       return LimitErrors.ELEMENTS_MOVED;
     }
-    List<Bytes> values = without(List.of(), found, end, moved);
-    values.add(value);
-    list.replaceEnd(end, moved, values);
+    Moved taken = without(List.of(), found, end, moved);
+    taken.kept().add(value);
+    list.replaceEnd(end, moved, taken.bytes(), taken.kept());
     list.object().save(EventName.LINSERT);
     return new RedisReply.Number(list.size());
   }
@@ -147,17 +150,18 @@ public final class ListEdits {
     if (!workLimit.mayWrite(found.size() - (to - from))) {
       throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
     }
-    List<Bytes> left = without(removed, found, LEFT, from);
-    List<Bytes> right = without(removed, found, RIGHT, found.size() - to);
-    list.replaceEnd(LEFT, from, left);
-    list.replaceEnd(RIGHT, found.size() - to, right);
+    Moved left = without(removed, found, LEFT, from);
+    Moved right = without(removed, found, RIGHT, found.size() - to);
+    list.replaceEnd(LEFT, from, left.bytes(), left.kept());
+    list.replaceEnd(RIGHT, found.size() - to, right.bytes(), right.kept());
   }
 
   /**
    * The {@code count} elements at an end, the outermost first, but for the {@code removed} ones.
    */
-  private List<Bytes> without(List<Long> removed, FoundList list, ListEnd end, long count) {
+  private Moved without(List<Long> removed, FoundList list, ListEnd end, long count) {
     List<Bytes> kept = new ArrayList<>();
+    long bytes = 0;
     // RocksDB reads backward many times as slowly. Below that level, the order decides a refusal.
     ListEnd from = limits.removesCheaply() ? LEFT : end;
     long first = end == from ? 0 : list.size() - count;
@@ -171,6 +175,7 @@ public final class ListEdits {
             i >= unread && walk.next()
                 ? walk.value()
                 : passed.get((int) seenFrom(searchedFrom, index, list));
+        bytes += value.length();
         boolean stays = Collections.binarySearch(removed, index) < 0;
         workLimit.take(stays ? value : Bytes.EMPTY);
         if (stays) {
@@ -181,7 +186,7 @@ public final class ListEdits {
     if (end != from) {
       Collections.reverse(kept);
     }
-    return kept;
+    return new Moved(bytes, kept);
   }
 
   /** Converts between an index and the distance from an end, in either direction. */
@@ -236,8 +241,8 @@ public final class ListEdits {
         context.account().row(0, 0);
         workLimit.take(Bytes.EMPTY);
       }
-      list.remove(LEFT, first);
-      list.remove(RIGHT, size - first - kept);
+      list.trim(LEFT, first);
+      list.trim(RIGHT, size - first - kept);
     } else if (workLimit.mayWrite(kept)) {
       FoundList.Walk rest = list.found().orElseThrow().walk(LEFT, first, kept);
       list.replace(ListReads.values(rest, workLimit.refusing(LimitErrors.LIST_TRIM)));

@@ -109,7 +109,7 @@ public final class QueueCommands {
     }
     FoundList found = list.found().orElseThrow();
     List<Bytes> values = ListReads.values(found.walk(end, 0, taken), workLimit);
-    list.remove(end, taken);
+    list.pop(end, values);
     list.object().save(popped(end));
     return values;
   }
@@ -124,7 +124,7 @@ public final class QueueCommands {
     StoredList target = source.equals(destination) ? list : names.list(destination);
     Bytes value = list.found().orElseThrow().get(from == LEFT ? 0 : list.size() - 1);
     names.workLimit().take(value);
-    list.remove(from, 1);
+    list.pop(from, List.of(value));
     push(target, to, List.of(value));
     list.object().save(popped(from));
     return Optional.of(value);

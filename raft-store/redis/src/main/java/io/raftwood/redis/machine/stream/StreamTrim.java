@@ -34,6 +34,10 @@ final class StreamTrim {
 
   private long readMax;
   private long counted;
+
+  /** Of the entries on the side of the cut from which it was found. */
+  private long passedBytes;
+
   private Optional<StreamId> kept = Optional.empty();
 
   /** Parses the option {@code name} if it is a trim option, and returns whether it is. */
@@ -97,8 +101,9 @@ final class StreamTrim {
       count -= count % BLOCK;
     }
     if (count > 0) {
-      findKept(stream, count);
-      stream.trim(count, front.subList(0, (int) Math.min(count, front.size())), kept);
+      boolean backward = findKept(stream, count);
+      List<StreamId> known = front.subList(0, (int) Math.min(count, front.size()));
+      stream.trim(count, known, kept, passedBytes, backward);
     }
     return count;
   }
@@ -127,8 +132,11 @@ final class StreamTrim {
     return stream.length() - counted;
   }
 
-  /** Finds the entry after the first {@code count}, from the nearer end if they are many. */
-  private void findKept(StoredStream stream, long count) {
+  /**
+   * Finds the entry after the first {@code count}, from the nearer end if they are many; returns
+   * whether it came from the last entry.
+   */
+  private boolean findKept(StoredStream stream, long count) {
     long rest = stream.length() - count;
     boolean few = count <= REMOVED_AT_ONCE;
     boolean backward = !few && rest < count;
@@ -138,11 +146,10 @@ final class StreamTrim {
     }
     counted = 0;
     if (steps > 0) {
-      stream.ids(
-          StreamId.MIN,
-          StreamId.MAX,
+      stream.sizes(
           backward,
-          id -> {
+          (id, bytes) -> {
+            passedBytes += counted < count ? bytes : 0;
             if (few) {
               front.add(id);
             }
@@ -150,5 +157,6 @@ final class StreamTrim {
             return ++counted < steps;
           });
     }
+    return backward;
   }
 }
