@@ -49,9 +49,13 @@ final class BoundedIterator implements AutoCloseable {
    * @throws StorageException if a damaged block ended it: only its status tells that from the end
    */
   boolean move(Consumer<RocksIterator> move) {
+    ThreadCounters counters = ThreadCounters.current(db);
+    long comparisons = counters.comparisons();
     long began = System.nanoTime();
     move.accept(iterator);
-    reading.end(db, began);
+    if (reading.end(db, began)) {
+      counters.noteMove(comparisons);
+    }
     if (iterator.isValid()) {
       return true;
     }

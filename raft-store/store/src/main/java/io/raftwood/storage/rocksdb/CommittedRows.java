@@ -16,6 +16,7 @@ import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -66,6 +67,9 @@ final class CommittedRows {
    * rows are leaving, a walk may find them in RocksDB or not: they are laid over it either way.
    */
   private long writes;
+
+  /** Whether the memtable has a range tombstone whose flush has not been started. */
+  private volatile boolean flushOwed;
 
   /** The rows of {@code db}, just opened; {@code garbage} is told of deletes and puts. */
   CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage) {
@@ -302,14 +306,16 @@ final class CommittedRows {
       owner = cache.owner();
       changes.deletedRanges().forEach(garbage::rangeDeleted);
       // Iterators seek past the covered rows of older files, but step over those of the memtable.
-      db.flush(shared.relieving());
+      flushOwed = true;
     }
     changes.forEach(
         (key, value) -> {
           cache.changed(owner, key, value);
           shared.ranges().written(key);
         });
-    if (shared.memtablesOverspent()) {
+    if (flushOwed) {
+      flushOwed = !startFlush();
+    } else if (shared.memtablesOverspent()) {
       relieve();
     }
   }
@@ -351,7 +357,20 @@ final class CommittedRows {
     if (db.getLongProperty("rocksdb.num-immutable-mem-table") > 0
         && db.getLongProperty("rocksdb.mem-table-flush-pending") == 0
         && db.getLongProperty("rocksdb.num-running-flushes") == 0) {
+      startFlush();
+    }
+  }
+
+  /** Returns false while RocksDB has stopped writes: it then refuses a flush that cannot wait. */
+  boolean startFlush() throws RocksDBException {
+    try {
       db.flush(shared.relieving());
+      return true;
+    } catch (RocksDBException e) {
+      if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.TryAgain) {
+        throw e;
+      }
+      return false;
     }
   }
 

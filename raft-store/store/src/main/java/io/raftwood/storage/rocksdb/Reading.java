@@ -42,10 +42,11 @@ record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) impleme
     return System.nanoTime();
   }
 
-  void end(RocksDB db, long beganNanos) {
+  /** Returns whether the read took long enough to have done more than a step. */
+  boolean end(RocksDB db, long beganNanos) {
     long nanos = System.nanoTime() - beganNanos;
     if (nanos < FILE_READ_NANOS_MIN) {
-      return;
+      return false;
     }
     ThreadCounters counters = ThreadCounters.current(db);
     int reads = counters.takeFileReads();
@@ -53,6 +54,7 @@ record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) impleme
     if (reads > 0) {
       disk.noteReads(reads, nanos);
     }
+    return true;
   }
 
   /** Returns {@code failure}, unless it only says that a block or blob is not cached. */

@@ -178,7 +178,7 @@ final class RocksDbTablet implements Tablet {
           applying.committed(overlay);
           if (TinyCaches.flushesNow()) {
             rows.write();
-            db.flush(shared.relieving());
+            rows.startFlush();
           }
           return true;
         });

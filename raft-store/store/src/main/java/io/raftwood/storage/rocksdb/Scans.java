@@ -38,9 +38,10 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
         new GapCursor(new Source(range, stamp, moment.share()), range, backward));
   }
 
-  /** How many tombstones this thread's iterators have passed since it last asked. */
+  /** How many dead rows this thread's iterators have passed since it last asked. */
   long tombstonesPassed() {
-    return ThreadCounters.current(db).takeTombstones();
+    ThreadCounters counters = ThreadCounters.current(db);
+    return Math.max(counters.takeTombstones(), counters.takeCoveredRows());
   }
 
   private final class Source implements GapCursor.Source {
@@ -93,9 +94,11 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
 
     @Override
     public long tombstonesPassed() {
-      long passed = Scans.this.tombstonesPassed();
+      ThreadCounters counters = ThreadCounters.current(db);
+      long passed = counters.takeTombstones();
+      // Covered rows are kept for a snapshot, so a compaction would not remove them.
       wasted += Math.max(0, passed - HARMLESS_TOMBSTONES);
-      return passed;
+      return Math.max(passed, counters.takeCoveredRows());
     }
 
     @Override

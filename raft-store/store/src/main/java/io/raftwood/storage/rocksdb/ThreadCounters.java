@@ -9,7 +9,13 @@ import org.rocksdb.RocksDB;
 final class ThreadCounters {
   private static final ThreadLocal<ThreadCounters> OF_THREAD = new ThreadLocal<>();
 
+  /** More than a seek needs in the deepest tree. */
+  private static final int COMPARISONS_OF_A_MOVE_MAX = 1024;
+
+  private static final int COMPARISONS_PER_ROW = 4;
+
   private final PerfContext context;
+  private long coveredRows;
   private long tombstones;
   private long fileReads;
   private long blockHits;
@@ -35,6 +41,26 @@ final class ThreadCounters {
     long before = tombstones;
     tombstones = context.getInternalDeleteSkippedCount();
     return tombstones - before;
+  }
+
+  long comparisons() {
+    return context.getUserKeyComparisonCount();
+  }
+
+  /**
+   * An iterator has moved. RocksDB does not count the rows that it steps over under a range
+   * tombstone of their own file, but it compares each.
+   */
+  void noteMove(long comparisonsBefore) {
+    long made = comparisons() - comparisonsBefore;
+    coveredRows += made > COMPARISONS_OF_A_MOVE_MAX ? made / COMPARISONS_PER_ROW : 0;
+  }
+
+  /** About how many dead rows iterators have passed in long runs since the last call. */
+  long takeCoveredRows() {
+    long rows = coveredRows;
+    coveredRows = 0;
+    return rows;
   }
 
   /** Adds the lookups in the block cache since the last call to its {@link CacheCounter}. */

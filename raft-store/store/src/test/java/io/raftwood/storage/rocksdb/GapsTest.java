@@ -69,6 +69,26 @@ class GapsTest {
   }
 
   @Test
+  void rowsThatASnapshotKeepsUnderARangeTombstoneArePassedOnce() {
+    commit(0, 10 * ROWS, true);
+    try (StorageSnapshot backup = tablet.snapshot()) {
+      StorageBatch batch = tablet.newBatch();
+      batch.deleteRange(KeyRange.of(key(0), key(10 * ROWS)));
+      tablet.commit(batch);
+      commit(ROWS, ROWS + 1, true);
+      tablet.flush();
+      tablet.compactDeletedRanges();
+
+      assertThat(work.comparisonsOf(() -> rows(tablet, KeyRange.ALL, false))).isGreaterThan(ROWS);
+      assertThat(
+              work.comparisonsOf(
+                  () -> assertThat(rows(tablet, KeyRange.ALL, false)).containsExactly(ROWS)))
+          .isLessThan(500);
+      assertThat(rows(backup, KeyRange.ALL, false)).hasSize(10 * ROWS);
+    }
+  }
+
+  @Test
   void aSnapshotThatWritesHaveOvertakenLearnsItsOwnGaps() {
     commit(1, ROWS - 1, false);
     try (StorageSnapshot moment = tablet.snapshot()) {
