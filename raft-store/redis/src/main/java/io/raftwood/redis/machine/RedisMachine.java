@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.object.ExpiryTally;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Databases;
@@ -46,7 +47,9 @@ import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
 import io.raftwood.redis.machine.script.ScriptingCommands;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.StorageSnapshot;
+import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +58,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The state machine of Redis commands and queries. Stateless. */
+/** The state machine of Redis commands and queries. No outcome depends on its state. */
 public final class RedisMachine implements TransactionalMachine {
   /** Deletes the foreign receipts after a split. Scripts stay on both sides. */
   public static final RowSweep TRIM = StoredReceipts.TRIM;
@@ -68,6 +71,7 @@ public final class RedisMachine implements TransactionalMachine {
   private final BiConsumer<String, SlotSpan> applied;
   private final BiConsumer<String, SlotSpan> queried;
   private final ExpiryCounts expired;
+  private final ExpiryTally expiring = new ExpiryTally();
 
   /** A machine that does not report slot spans. */
   public RedisMachine() {
@@ -305,7 +309,9 @@ public final class RedisMachine implements TransactionalMachine {
       return encode(context.level(), DatabaseCommands.purgeLags(context));
     }
     if (query.equals(DatabaseCodec.SIZES)) {
-      return encode(context.level(), replyMetered(context, false, false, DatabaseCommands::sizes));
+      return encode(
+          context.level(),
+          replyMetered(context, false, false, view -> DatabaseCommands.sizes(view, expiring)));
     }
     return InvocationCodec.isInvocation(query)
         ? encode(context.level(), query(context, InvocationCodec.decode(query)))
@@ -431,6 +437,11 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public boolean isCrowded(Bytes result) {
     return result.equals(CROWDED);
+  }
+
+  @Override
+  public void committing(StorageView before, ChangedRows rows, long fromIndex, long toIndex) {
+    expiring.committing(before, rows, fromIndex, toIndex);
   }
 
   @Override

@@ -15,8 +15,8 @@ import io.raftwood.storage.StorageView;
 
 /** What the expiry index of a database tells about it. Pure functions. */
 public final class Expiries {
-  /** The rows of an index that {@link #count} reads at most. */
-  private static final int COUNTED_MAX = 10_000;
+  /** The keys and objects with an expiry in the first rows of an index, and whether that is all. */
+  record Count(long keys, boolean isWhole) {}
 
   private Expiries() {}
 
@@ -27,27 +27,33 @@ public final class Expiries {
     }
   }
 
-  /** How many keys and objects have an expiry; an estimate if there are too many to count. */
-  public static long count(int database, QueryContext group) {
+  static Count count(int database, QueryContext group, int rowsMax) {
     Ownership ownership = group.ownership().in(database);
-    StorageView rows = Databases.in(database, group.view());
     long count = 0;
-    try (StorageCursor index = rows.scan(Keyspace.EXPIRY.range())) {
+    try (StorageCursor index = Databases.in(database, group.view()).scan(Keyspace.EXPIRY.range())) {
       for (int read = 0; index.next(); read++) {
-        if (read == COUNTED_MAX) {
-          return Math.max(count, estimate(rows, ownership));
+        if (read == rowsMax) {
+          return new Count(count, false);
         }
-        Bytes row = RowKeys.expiringRow(index.key());
-        boolean named =
-            row.at(0) == Keyspace.KV.tag()
-                || ObjectKeys.isHead(row) && !index.value().equals(ObjectKeys.ONLY_FIELDS_EXPIRE);
-        count += named && !ForeignRows.isForeign(ownership, row) ? 1 : 0;
+        count += isOfKey(ownership, index.key(), index.value()) ? 1 : 0;
       }
     }
-    return count;
+    return new Count(count, true);
   }
 
-  private static long estimate(StorageView rows, Ownership ownership) {
+  /** Whether a row of the index is for the expiry of a whole key or object of this group. */
+  static boolean isOfKey(Ownership ownership, Bytes key, Bytes value) {
+    Bytes row = RowKeys.expiringRow(key);
+    boolean named =
+        row.at(0) == Keyspace.KV.tag()
+            || ObjectKeys.isHead(row) && !value.equals(ObjectKeys.ONLY_FIELDS_EXPIRE);
+    return named && !ForeignRows.isForeign(ownership, row);
+  }
+
+  /** About how many keys and objects have an expiry. */
+  static long estimate(int database, QueryContext group) {
+    Ownership ownership = group.ownership().in(database);
+    StorageView rows = Databases.in(database, group.view());
     double strings =
         new SlotSample(rows, ownership, RowKeys::keys)
             .share(

@@ -24,6 +24,7 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;
@@ -133,6 +134,13 @@ public final class EntryApplier {
    */
   public boolean isSettled(StorageView view) {
     return splits.isSettled(view);
+  }
+
+  /** Shows the machines a {@code batch} that is about to be committed to {@code before}. */
+  public void committing(StorageView before, long beforeIndex, StorageBatch batch) {
+    if (batch instanceof ChangedRows rows) {
+      machines.all().forEach(one -> one.committing(before, rows, beforeIndex, position().index()));
+    }
   }
 
   /** The split that the entry would perform if it were applied next. */

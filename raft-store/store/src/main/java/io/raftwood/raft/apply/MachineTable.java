@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** A group's state machines by family. Immutable. */
 final class MachineTable {
   private final Machine[] byFamily = new Machine[256];
+  private final List<Machine> all;
 
   MachineTable(List<Machine> machines) {
     for (Machine machine : machines) {
@@ -22,10 +23,11 @@ final class MachineTable {
       }
       byFamily[family] = machine;
     }
+    all = Stream.of(byFamily).filter(Objects::nonNull).toList();
   }
 
   Stream<Machine> all() {
-    return Stream.of(byFamily).filter(Objects::nonNull);
+    return all.stream();
   }
 
   Optional<Machine> find(int family) {

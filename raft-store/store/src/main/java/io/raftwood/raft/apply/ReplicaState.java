@@ -430,6 +430,7 @@ public final class ReplicaState implements AutoCloseable {
       if (batch.changes() > 0) {
         comingOwnership = applier.ownership();
         committing = applier.position().index();
+        applier.committing(tablet, view.position.index(), batch);
         tablet.commit(batch);
         batch = tablet.newBatch();
       }

@@ -5,6 +5,7 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
+import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
@@ -74,6 +75,13 @@ public interface Machine {
    * Deterministic, as {@link #apply}.
    */
   default void ownershipChanged(ApplyContext context, Ownership before) {}
+
+  /**
+   * Is shown the {@code rows} of all families that the entries after {@code fromIndex}, up to
+   * {@code toIndex}, have changed, before any query sees them. For what a replica remembers to
+   * answer queries: nothing at apply may depend on it. An installed snapshot leaves a gap.
+   */
+  default void committing(StorageView before, ChangedRows rows, long fromIndex, long toIndex) {}
 
   /**
    * Whether this family has done what the group's ownership asks for: it has removed the rows of

@@ -8,6 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.Expiries;
+import io.raftwood.kv.object.ExpiryTally;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisCommand;
@@ -131,11 +132,11 @@ public final class DatabaseCommands {
   }
 
   /** One group's part of {@link io.raftwood.redis.RedisListing.Sizes}. */
-  public static RedisReply sizes(QueryContext context) {
+  public static RedisReply sizes(QueryContext context, ExpiryTally expiries) {
     List<RedisReply> numbers = new ArrayList<>();
     for (int database = 0; database < KvLimits.DATABASES; database++) {
       long size = Databases.size(database, context.view());
-      long expiring = size == 0 ? 0 : Expiries.count(database, context);
+      long expiring = size == 0 ? 0 : expiries.count(database, context, size);
       numbers.add(new RedisReply.Number(size));
       numbers.add(new RedisReply.Number(expiring));
     }
