@@ -133,7 +133,7 @@ class CacheBesideQueueIT {
     }
   }
 
-  /** By the number of keys, so not by the estimate that eviction follows. */
+  /** By the number of keys, so not by the size that eviction follows. */
   private static long cachedBytes(RespClient cache) throws IOException {
     return Long.parseLong(cache.ask("DBSIZE").substring(1).strip()) * PAGE_BYTES;
   }

@@ -97,7 +97,7 @@ class ByteCountsTest {
         case 9 -> sample.writes("sample" + random.nextInt(3)).forEach(this::call);
         case 10 -> backup = ObjectSample.backup(redis);
         case 11 -> restore(backup);
-        case 12 -> call(random.nextInt(4) == 0 ? "flushdb" : "rename sample0 sample1");
+        case 12 -> flushOrRename();
         case 13, 14 -> {
           log(0, late);
           late = measure(0);
@@ -114,6 +114,10 @@ class ByteCountsTest {
       assertThat(assertCounts(database).unmeasured()).isZero();
     }
     assertThat(redis.applier().ownership().hasSplit()).isTrue();
+  }
+
+  private void flushOrRename() {
+    call(random.nextInt(4) == 0 ? "flushdb" : "rename sample0 sample1");
   }
 
   /** The level rises early on; a split is prepared among the writes, and takes place. */
