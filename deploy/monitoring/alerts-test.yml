@@ -435,6 +435,23 @@ tests:
               summary: A leader gave up retaining its log for a replica that is being copied
               runbook: docs/operations/runbook.md#raftwoodcopyatrisk
 
+  - name: a database that refuses writes for a while, and one that does not
+    interval: 15s
+    input_series:
+      - {series: 'raftwood_database_refused_writes_total{instance="a", database="1"}', values: "0x20 1+3x20 61x80"}
+      - {series: 'raftwood_database_refused_writes_total{instance="b", database="1"}', values: "0x122"}
+      - {series: 'raftwood_database_refused_writes_total{instance="a", database="2"}', values: "7x122"}
+    alert_rule_test:
+      - {alertname: RaftwoodDatabaseFull, eval_time: 4m, exp_alerts: []}
+      - alertname: RaftwoodDatabaseFull
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, database: "1"}
+            exp_annotations:
+              summary: Database 1 is at its limit, and refuses writes
+              runbook: docs/operations/runbook.md#raftwooddatabasefull
+      - {alertname: RaftwoodDatabaseFull, eval_time: 25m, exp_alerts: []}
+
   - name: a purge that stays behind, and one that catches up
     interval: 15s
     input_series:

@@ -308,6 +308,13 @@ groups:
           summary: A node has kept the cluster from its next feature level for two days
           runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
 
+      - alert: RaftwoodDatabaseFull
+        expr: sum by (database) (increase(raftwood_database_refused_writes_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Database {{ $labels.database }} is at its limit, and refuses writes"
+          runbook: docs/operations/runbook.md#raftwooddatabasefull
+
       - alert: RaftwoodExpiryLags
         expr: max by (group) (raftwood_database_expiry_lag_seconds) > 60
         for: 10m

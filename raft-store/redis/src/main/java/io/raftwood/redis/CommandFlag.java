@@ -7,6 +7,8 @@ public enum CommandFlag {
   /** A write that is accepted while disks are full, because it does not make the data grow. */
   ALLOWED_WHEN_FULL,
 
+  /** It adds no data, so a database at its limit accepts it. But it may need disk space. */
+  KEEPS_SIZE,
   /** It pops, moves, claims, removes or acknowledges elements of a queue, as a worker does. */
   TAKES_JOBS,
 

@@ -62,7 +62,14 @@ public record Invocation(
      */
     BRIEF,
     /** A script while disks are full: it is undone if it adds data, except as a worker does. */
-    REMOVE_ONLY
+    REMOVE_ONLY,
+    /** The same at a database's limit, where it may also call {@link CommandFlag#KEEPS_SIZE}. */
+    AT_LIMIT;
+
+    /** Whether a script's writes are checked one by one. */
+    public boolean isFull() {
+      return this == REMOVE_ONLY || this == AT_LIMIT;
+    }
   }
 
   public Invocation {

@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.KEEPS_SIZE;
 import static io.raftwood.redis.CommandFlag.REMOVES_ELEMENTS;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
@@ -166,6 +167,11 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
 
   /** Moves a member to another set, and replies with 1 if it was there: {@code SMOVE}. */
   record MoveMember(Bytes from, Bytes to, Bytes member) implements ObjectWrite {
+    @Override
+    public boolean has(CommandFlag flag) {
+      return flag == KEEPS_SIZE;
+    }
+
     @Override
     public List<Bytes> keys() {
       return List.of(from, to);

@@ -2,6 +2,7 @@ package io.raftwood.redis;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
+import static io.raftwood.redis.CommandFlag.KEEPS_SIZE;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 
@@ -105,7 +106,7 @@ public sealed interface RedisWrite extends RedisCommand {
   record GetAndExpire(Bytes key, Expiry expiry) implements RedisWrite {
     @Override
     public boolean has(CommandFlag flag) {
-      return flag == RETURNS_DATA;
+      return flag == RETURNS_DATA || flag == KEEPS_SIZE;
     }
 
     @Override
@@ -245,7 +246,7 @@ public sealed interface RedisWrite extends RedisCommand {
   record Expire(Bytes key, Expiry expiry, ExpireWhen when) implements RedisWrite {
     @Override
     public boolean has(CommandFlag flag) {
-      return flag == STORES_ARGUMENTS;
+      return flag == STORES_ARGUMENTS || flag == KEEPS_SIZE;
     }
 
     @Override
@@ -263,7 +264,7 @@ public sealed interface RedisWrite extends RedisCommand {
   record Persist(Bytes key) implements RedisWrite {
     @Override
     public boolean has(CommandFlag flag) {
-      return flag == STORES_ARGUMENTS;
+      return flag == STORES_ARGUMENTS || flag == KEEPS_SIZE;
     }
 
     @Override
@@ -286,7 +287,7 @@ public sealed interface RedisWrite extends RedisCommand {
   record Rename(Bytes from, Bytes to, boolean ifAbsent) implements RedisWrite {
     @Override
     public boolean has(CommandFlag flag) {
-      return flag == FILLS_QUEUE;
+      return flag == FILLS_QUEUE || flag == KEEPS_SIZE;
     }
 
     @Override

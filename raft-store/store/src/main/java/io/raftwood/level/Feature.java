@@ -163,7 +163,11 @@ public enum Feature {
   /** The leader of the meta group chooses its voters, and those of a cache that is switched off. */
   CHOSEN_SEATS(9),
   /** Heads and totals count the bytes of elements, and leaders measure older objects. */
-  BYTE_COUNTS(9);
+  BYTE_COUNTS(9),
+  /** Leaders report how old their victims are, so that the oldest keys of all groups go. */
+  EVICTION_AGES(9),
+  /** At a database's limit, a script may set expiries and rename. Goes by the cluster's level. */
+  SCRIPTS_AT_LIMITS(9);
 
   private final int level;
 

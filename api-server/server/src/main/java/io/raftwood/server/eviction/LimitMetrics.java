@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** The size, limit and evictions of each database. A scrape reads no rows. Thread-safe. */
+/**
+ * The size, limit, evictions and refusals of each database. A scrape reads no rows. Thread-safe.
+ */
 public final class LimitMetrics {
   private static final Duration REFRESH = Duration.ofSeconds(30);
 
@@ -57,9 +60,23 @@ public final class LimitMetrics {
                               limit.policy().token());
                         }))
         .register(registry);
+    registerCounter(
+        registry,
+        "raftwood_database_evicted_keys_total",
+        "Keys that this node has evicted as a leader.",
+        node.evictor()::evicted);
+    registerCounter(
+        registry,
+        "raftwood_database_refused_writes_total",
+        "Writes that this node has refused at a database's limit.",
+        node.gate()::refusedWrites);
+  }
+
+  private void registerCounter(
+      PrometheusRegistry registry, String name, String help, IntToLongFunction count) {
     CounterWithCallback.builder()
-        .name("raftwood_database_evicted_keys_total")
-        .help("Keys that this node has evicted as a leader.")
+        .name(name)
+        .help(help)
         .labelNames("database")
         .callback(
             callback ->
@@ -67,8 +84,7 @@ public final class LimitMetrics {
                     .forEach(
                         database ->
                             callback.call(
-                                (double) node.evictor().evicted(database),
-                                Integer.toString(database))))
+                                (double) count.applyAsLong(database), Integer.toString(database))))
         .register(registry);
   }
 
@@ -78,7 +94,8 @@ public final class LimitMetrics {
             database ->
                 database == 0
                     || node.gate().limitOf(database).isSet()
-                    || node.evictor().evicted(database) > 0);
+                    || node.evictor().evicted(database) > 0
+                    || node.gate().refusedWrites(database) > 0);
   }
 
   private List<EvictionHost.Group> led() {

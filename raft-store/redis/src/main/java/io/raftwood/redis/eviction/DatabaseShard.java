@@ -17,6 +17,7 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * What a group has of a limited database, at its leader. It lasts while the limit, the leadership
@@ -31,6 +32,7 @@ final class DatabaseShard {
   private final EvictionShare share;
   private CompletableFuture<Long> inFlight = CompletableFuture.completedFuture(0L);
   private CompletableFuture<Bytes> measuring = CompletableFuture.completedFuture(Bytes.EMPTY);
+  private UsageReport.Age age = UsageReport.Age.UNKNOWN;
   private boolean idle;
   private boolean mayEvict;
   private long bytes;
@@ -95,24 +97,45 @@ final class DatabaseShard {
         id.database(),
         Math.max(0, bytes - leavingBytes),
         mayEvict,
-        bytes == 0 || pool.isExhausted());
+        bytes == 0 || pool.isExhausted(),
+        age);
   }
 
   /**
    * Evicts this group's share of the excess.
    *
-   * @param total the size of the database in all groups
    * @return how many keys have gone
    */
   CompletableFuture<Long> evict(
-      EvictionHost.Replica replica, long total, RecentReads reads, long heapBytes) {
-    long wanted =
-        idle ? share.next(bytes, Databases.size(id.database(), replica.rows()), total) : 0;
-    VictimPool.Batch batch =
-        pool.choose(Databases.in(id.database(), replica.rows()), reads, wanted, heapBytes);
-    if (batch.victims().isEmpty()) {
-      return CompletableFuture.completedFuture(0L);
+      EvictionHost.Replica replica, UsageBoard board, VictimPool.Uses uses, long heapBytes) {
+    StorageView rows = Databases.in(id.database(), replica.rows());
+    long total = board.bytes(id.database());
+    boolean byAge = Feature.EVICTION_AGES.isEnabledAt(LevelRow.read(replica.rows()));
+    UsageBoard.Rivals rivals =
+        byAge && !share.isOverdue(total, uses.clock().now())
+            ? board.rivals(id.database(), id.group(), age)
+            : UsageBoard.Rivals.NONE;
+    long wanted = idle ? share.next(bytes, Databases.size(0, rows), total, rivals) : 0;
+    VictimPool.Batch batch = pool.choose(rows, uses, wanted, rivals.leastMillis(), heapBytes);
+    if (byAge && idle && total > Math.max(bytes, id.limit().bytes())) {
+      // The other groups go by the age of the next victims.
+      pool.refill(
+          rows,
+          uses,
+          batch.victims().stream().map(Eviction.Victim::name).collect(Collectors.toSet()));
     }
+    // They must not wait for a group whose evictions fail.
+    age =
+        byAge && !inFlight.isCompletedExceptionally()
+            ? pool.age(uses.clock())
+            : UsageReport.Age.UNKNOWN;
+    return batch.victims().isEmpty()
+        ? CompletableFuture.completedFuture(0L)
+        : remove(replica, batch, wanted);
+  }
+
+  private CompletableFuture<Long> remove(
+      EvictionHost.Replica replica, VictimPool.Batch batch, long wanted) {
     // While evictions fail, they must not keep the database open for writes.
     leavingBytes = inFlight.isCompletedExceptionally() ? 0 : batch.bytes();
     leavingObjects = batch.objects();

@@ -3,33 +3,62 @@ package io.raftwood.redis.eviction;
 import io.raftwood.kv.DatabaseLimit;
 
 /**
- * How much of a database's excess one group evicts. Shares go by size, so that keys reach about the
- * same age in all groups. Not thread-safe.
+ * How much of a database's excess one group evicts. It is for the groups with the oldest keys, and
+ * their shares go by size. Not thread-safe.
  */
 final class EvictionShare {
   /** After so many rounds in which the other groups have not shrunk, this one takes on more. */
   private static final int STALLED_ROUNDS = 10;
+
+  /** So many rounds let the other groups draw their first samples. */
+  private static final int FIRST_ROUNDS = 3;
+
+  /** While writers wait, older groups that do not shrink the database are awaited for so long. */
+  private static final long OVERDUE_MILLIS = 2000;
 
   private final DatabaseLimit limit;
   private long target;
   private long othersLeast;
   private int patience;
   private long owed;
+  private long sparedBefore;
+  private int undecidedRounds;
+  private long totalLeast = Long.MAX_VALUE;
+  private long shrunkAt;
+  private boolean overdue;
 
   EvictionShare(DatabaseLimit limit) {
     this.limit = limit;
   }
 
+  /** Whether ages have to be ignored until there is room. To be asked in each round. */
+  boolean isOverdue(long total, long nowMillis) {
+    boolean full = limit.isFullAt(total);
+    if (!full || total < totalLeast) {
+      shrunkAt = nowMillis;
+      totalLeast = full ? total : Long.MAX_VALUE;
+    }
+    overdue = full && (overdue || nowMillis - shrunkAt >= OVERDUE_MILLIS);
+    return overdue;
+  }
+
   /** The bytes to evict in this round, of a group's {@code own} among the {@code total}. */
-  long next(long own, long keys, long total) {
+  long next(long own, long keys, long total, UsageBoard.Rivals rivals) {
     long excess = total - limit.bytes();
     if (excess <= 0 || keys == 0) {
       patience = 0;
       return 0;
     }
+    if (rivals.undecided() && undecidedRounds < FIRST_ROUNDS) {
+      undecidedRounds++;
+      return 0;
+    }
+    long spared = rivals.sparedBytes();
     // A large excess is divided once: a small group is done first, and would then be emptied.
-    if (patience == 0 || !limit.isFullAt(total)) {
-      target = (long) ((double) limit.bytes() * own / total);
+    if (patience == 0 || !limit.isFullAt(total) || spared != sparedBefore) {
+      target =
+          (long) ((double) Math.max(0, limit.bytes() - spared) * own / Math.max(1, total - spared));
+      sparedBefore = spared;
       othersLeast = Long.MAX_VALUE;
     }
     patience = total - own < othersLeast ? STALLED_ROUNDS : patience - 1;

@@ -8,14 +8,17 @@ import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.apply.Position;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.slf4j.Logger;
@@ -40,6 +43,12 @@ public final class Evictor {
   private final AtomicLongArray evicted = new AtomicLongArray(KvLimits.DATABASES);
   private final AtomicLong unreported = new AtomicLong();
   private Optional<RecentReads> reads = Optional.empty();
+  private final Map<String, UseClock> clocks = new HashMap<>();
+  private long roundNanos;
+
+  /** The time of {@link UseClock}s. A round's reads count as one later than its writes. */
+  private long millis;
+
   private boolean warned;
 
   public Evictor(EvictionHost host, LimitGate gate) {
@@ -69,6 +78,7 @@ public final class Evictor {
     List<EvictionHost.Group> groups =
         limits.stream().anyMatch(DatabaseLimit::isSet) ? host.groups() : List.of();
     allocate(limits.stream().anyMatch(DatabaseLimit::evicts), memory);
+    tick(reads.isPresent() ? groups : List.of(), nanos);
     Map<DatabaseShard.Id, EvictionHost.Replica> led = led(limits, groups);
     shards.forEach(
         (id, shard) -> {
@@ -102,6 +112,22 @@ public final class Evictor {
   /** Lets tablets close: for the thread of the rounds, after one that failed and after the last. */
   public void release() {
     shards.values().forEach(DatabaseShard::release);
+  }
+
+  /** Followers keep clocks too, so that a new leader knows the ages of its keys. */
+  private void tick(List<EvictionHost.Group> groups, long nanos) {
+    millis += Math.max(2, TimeUnit.NANOSECONDS.toMillis(nanos - roundNanos));
+    roundNanos = nanos;
+    Set<String> hosted = new HashSet<>();
+    for (EvictionHost.Group group : groups) {
+      if (group.replica().isPresent()) {
+        hosted.add(group.name());
+        clocks
+            .computeIfAbsent(group.name(), name -> new UseClock())
+            .note(Position.read(group.replica().get().rows()).revision(), millis);
+      }
+    }
+    clocks.keySet().retainAll(hosted);
   }
 
   /** A quarter is for samples. */
@@ -143,22 +169,13 @@ public final class Evictor {
     if (reads.isEmpty() || report.reads().isEmpty()) {
       return;
     }
-    long[] revisions = new long[Slot.COUNT];
-    for (EvictionHost.Group group : groups) {
-      group
-          .replica()
-          .ifPresent(
-              replica ->
-                  Arrays.fill(
-                      revisions,
-                      group.slots().from(),
-                      group.slots().to(),
-                      Position.read(replica.rows()).revision() + 1));
-    }
+    BitSet hosted = new BitSet(Slot.COUNT);
+    groups.stream()
+        .filter(group -> group.replica().isPresent())
+        .forEach(group -> hosted.set(group.slots().from(), group.slots().to()));
     for (long read : report.reads()) {
-      long revision = revisions[PendingReads.slotOf(read)];
-      if (revision > 0) {
-        reads.get().record(read, revision);
+      if (hosted.get(PendingReads.slotOf(read))) {
+        reads.get().record(read, millis + 1);
       }
     }
   }
@@ -173,7 +190,10 @@ public final class Evictor {
           shards
               .get(id)
               .evict(
-                  replica, board.bytes(id.database()), reads.get(), heapBytes / 4 / shards.size())
+                  replica,
+                  board,
+                  new VictimPool.Uses(reads.get(), clocks.get(id.group())),
+                  heapBytes / 4 / shards.size())
               .thenAccept(
                   keys -> {
                     evicted.addAndGet(id.database(), keys);

@@ -8,9 +8,13 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.ObjectWrite;
+import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -38,6 +43,7 @@ public final class LimitGate {
 
   private final Duration reserve;
   private final LongAdder evicted = new LongAdder();
+  private final AtomicLongArray refused = new AtomicLongArray(KvLimits.DATABASES);
   private volatile List<DatabaseLimit> limits =
       Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE);
   private volatile SlotRule rule = SlotRule.WHOLE_NAME;
@@ -49,16 +55,7 @@ public final class LimitGate {
    *
    * @param waited completes when there is room again, or waiting for it has become pointless
    */
-  public record Full(int database, long sinceNanos, CompletableFuture<Void> waited) {
-    /** Begins as Redis' error does, which some clients look for. */
-    public RedisReply error() {
-      return new RedisReply.Error(
-          "OOM",
-          "command not allowed when used memory > 'maxmemory': database "
-              + database
-              + " is at its limit");
-    }
-  }
+  public record Full(int database, long sinceNanos, CompletableFuture<Void> waited) {}
 
   public LimitGate() {
     this(RESERVE);
@@ -77,6 +74,21 @@ public final class LimitGate {
     return evicted.sum();
   }
 
+  /** Counts a refused write. Its reply begins as Redis' does, which some clients look for. */
+  public RedisReply refuse(Full obstacle) {
+    refused.incrementAndGet(obstacle.database());
+    return new RedisReply.Error(
+        "OOM",
+        "command not allowed when used memory > 'maxmemory': database "
+            + obstacle.database()
+            + " is at its limit");
+  }
+
+  /** The writes to {@code database} that this node has refused. */
+  public long refusedWrites(int database) {
+    return refused.get(database);
+  }
+
   /** The full database to which {@code command} may add data, if there is one. */
   public Optional<Full> obstacle(RedisCommand command) {
     if (full.isEmpty() || !command.writes() || command.has(CommandFlag.NO_DATABASE)) {
@@ -90,7 +102,8 @@ public final class LimitGate {
             ? Footprint.targetOf(
                 generic.flags(), generic.invocation().arguments(), generic.database())
             : command.database();
-    return target == command.database() && command.has(CommandFlag.ALLOWED_WHEN_FULL)
+    return target == command.database()
+            && (command.has(CommandFlag.ALLOWED_WHEN_FULL) || command.has(CommandFlag.KEEPS_SIZE))
         ? Optional.empty()
         : Optional.ofNullable(full.get(target));
   }
@@ -104,17 +117,25 @@ public final class LimitGate {
             obstacle.waited().copy().completeOnTimeout(null, spare, TimeUnit.NANOSECONDS));
   }
 
-  /** Notes the keys that {@code command} may read. A plain write shows in its key's revision. */
+  /** Notes the keys that {@code command} names, unless their revisions will show that. */
   public void touch(RedisCommand command) {
     if (reads.isEmpty()) {
       return;
     }
     if (command instanceof RedisTransaction transaction) {
       transaction.calls().forEach(this::touch);
-    } else if (limitOf(command.database()).evicts()
-        && (!command.has(CommandFlag.STORES_ARGUMENTS) || command.repliesWithValue())) {
+    } else if (limitOf(command.database()).evicts() && !alwaysWrites(command)) {
       touch(command.database(), RedisTransaction.keys(command));
     }
+  }
+
+  /** The commonest of the writes that never leave a key as it is; others may, like SET NX. */
+  private static boolean alwaysWrites(RedisCommand command) {
+    RedisCommand plain = InDatabase.unwrap(command);
+    return plain instanceof RedisWrite.Set set && set.when() == RedisWrite.When.ALWAYS
+        || plain instanceof ObjectWrite.SetFields hash && hash.reply() != FieldReply.IF_ABSENT
+        || plain instanceof RedisWrite.Increment
+        || plain.has(CommandFlag.ENQUEUES);
   }
 
   /** Notes that {@code keys} are read. */

@@ -5,14 +5,14 @@ import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.Slot;
 
 /**
- * The revision at which each key was last read, in a set-associative table that forgets the least
- * recent. A collision only lets a key stay longer. Not thread-safe.
+ * The {@link UseClock} time at which each key was last read, in a set-associative table that
+ * forgets the least recent. A collision only lets a key stay longer. Not thread-safe.
  */
 final class RecentReads {
   private static final int WAYS = 8;
 
-  /** An entry has the upper bits of its key's hash, and the revision in these. */
-  private static final long REVISION = (1L << 48) - 1;
+  /** An entry has the upper bits of its key's hash, and the time in these. */
+  private static final long TIME = (1L << 48) - 1;
 
   private final long[] entries;
 
@@ -25,26 +25,26 @@ final class RecentReads {
     return (ObjectKeys.place(name) + database) * 0x9e3779b97f4a7c15L & -Slot.COUNT;
   }
 
-  void record(long hash, long revision) {
+  void record(long hash, long time) {
     int first = firstOf(hash);
     System.arraycopy(entries, first, entries, first + 1, Math.min(WAYS - 1, wayOf(hash)));
-    entries[first] = (hash & ~REVISION) | (revision & REVISION);
+    entries[first] = (hash & ~TIME) | (time & TIME);
   }
 
   /** 0 if no read is known. */
-  long revisionOf(long hash) {
+  long timeOf(long hash) {
     int way = wayOf(hash);
-    return way == WAYS ? 0 : entries[firstOf(hash) + way] & REVISION;
+    return way == WAYS ? 0 : entries[firstOf(hash) + way] & TIME;
   }
 
   private int firstOf(long hash) {
-    return (int) ((hash & REVISION) / Slot.COUNT % (entries.length / WAYS)) * WAYS;
+    return (int) ((hash & TIME) / Slot.COUNT % (entries.length / WAYS)) * WAYS;
   }
 
   private int wayOf(long hash) {
     int first = firstOf(hash);
     int way = 0;
-    while (way < WAYS && ((entries[first + way] ^ hash) & ~REVISION) != 0) {
+    while (way < WAYS && ((entries[first + way] ^ hash) & ~TIME) != 0) {
       way++;
     }
     return way;

@@ -18,12 +18,49 @@ public final class UsageBoard {
   /** Outlasts an election. */
   static final Duration VALIDITY = Duration.ofSeconds(15);
 
+  /** Ages come from samples. Groups with this much of the greatest evict side by side. */
+  private static final double LIKE_AGE = 0.75;
+
   private final List<Map<String, Heard>> databases =
       Stream.<Map<String, Heard>>generate(ConcurrentHashMap::new)
           .limit(KvLimits.DATABASES)
           .toList();
 
   private record Heard(UsageReport.Part part, long nanos) {}
+
+  /**
+   * The other groups of a database, as one that is about to evict sees them.
+   *
+   * @param leastMillis it evicts no younger keys, since they have older ones
+   * @param sparedBytes of those that evict nothing now, since their keys are younger or must stay
+   * @param undecided whether one has not said yet how old its keys are
+   */
+  record Rivals(long leastMillis, long sparedBytes, boolean undecided) {
+    static final Rivals NONE = new Rivals(0, 0, false);
+  }
+
+  Rivals rivals(int database, String group, UsageReport.Age own) {
+    List<UsageReport.Part> others =
+        databases.get(database).values().stream()
+            .map(Heard::part)
+            .filter(part -> !part.group().equals(group))
+            .toList();
+    long oldest =
+        others.stream()
+            .filter(part -> !part.exhausted())
+            .mapToLong(part -> part.age().millis())
+            .max()
+            .orElse(0);
+    long least = (long) (LIKE_AGE * Math.max(oldest, own.millis()));
+    return new Rivals(
+        (long) (LIKE_AGE * oldest),
+        others.stream()
+            .filter(part -> part.exhausted() || part.age().isBelow(least))
+            .mapToLong(UsageReport.Part::bytes)
+            .sum(),
+        others.stream()
+            .anyMatch(part -> !part.exhausted() && part.age().equals(UsageReport.Age.UNKNOWN)));
+  }
 
   void put(UsageReport.Part part, long nanos) {
     databases.get(part.database()).put(part.group(), new Heard(part, nanos));

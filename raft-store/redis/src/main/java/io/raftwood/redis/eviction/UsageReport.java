@@ -12,25 +12,46 @@ import java.util.List;
  * @param reads of its clients since then: the hash of each key, with its slot
  */
 public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
-  private static final Layout<Part> PART =
-      f ->
-          new Part(
-              f.text(Part::group),
-              f.count(Part::slotEpoch, 0, Integer.MAX_VALUE),
-              f.count(Part::database, 0, KvLimits.DATABASES - 1),
-              f.counter(Part::bytes),
-              f.flag(Part::mayEvict),
-              f.flag(Part::exhausted));
+  private static final int PLAIN = 1;
+  private static final int WITH_AGES = 2;
+
+  private static final Layout<Age> AGE = f -> new Age(f.counter(Age::millis), f.flag(Age::orMore));
+
   private static final Layout<Long> READ = f -> f.u64(read -> read);
 
   public static final Layout<UsageReport> LAYOUT =
-      Layout.inFormat(
-          1,
-          f ->
-              new UsageReport(
-                  f.list(UsageReport::parts, PART),
-                  f.counter(UsageReport::evicted),
-                  f.list(UsageReport::reads, READ, PendingReads.CAPACITY)));
+      f -> {
+        int format = f.count(report -> report.hasAges() ? WITH_AGES : PLAIN, PLAIN, WITH_AGES);
+        return new UsageReport(
+            f.list(UsageReport::parts, part(format)),
+            f.counter(UsageReport::evicted),
+            f.list(UsageReport::reads, READ, PendingReads.CAPACITY));
+      };
+
+  private static Layout<Part> part(int format) {
+    return f ->
+        new Part(
+            f.text(Part::group),
+            f.count(Part::slotEpoch, 0, Integer.MAX_VALUE),
+            f.count(Part::database, 0, KvLimits.DATABASES - 1),
+            f.counter(Part::bytes),
+            f.flag(Part::mayEvict),
+            f.flag(Part::exhausted),
+            format == WITH_AGES ? f.field(Part::age, AGE) : Age.UNKNOWN);
+  }
+
+  /**
+   * For how long keys have not been used.
+   *
+   * @param orMore whether that was before their leader began to watch
+   */
+  public record Age(long millis, boolean orMore) {
+    static final Age UNKNOWN = new Age(0, true);
+
+    boolean isBelow(long least) {
+      return !orMore && millis < least;
+    }
+  }
 
   /**
    * What one group has of a limited database.
@@ -38,9 +59,20 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
    * @param bytes without the keys that are being evicted
    * @param mayEvict false for a database 0 that may not be flushed
    * @param exhausted whether it has no key that the policy lets go
+   * @param age of its next victims; unknown below {@link io.raftwood.level.Feature#EVICTION_AGES}
    */
   public record Part(
-      String group, int slotEpoch, int database, long bytes, boolean mayEvict, boolean exhausted) {}
+      String group,
+      int slotEpoch,
+      int database,
+      long bytes,
+      boolean mayEvict,
+      boolean exhausted,
+      Age age) {}
+
+  private boolean hasAges() {
+    return parts.stream().anyMatch(part -> !part.age().equals(Age.UNKNOWN));
+  }
 
   boolean isEmpty() {
     return parts.isEmpty() && evicted == 0 && reads.isEmpty();

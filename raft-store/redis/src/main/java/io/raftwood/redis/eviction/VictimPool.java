@@ -37,6 +37,12 @@ final class VictimPool {
   private boolean exhausted;
   private long workLeft;
 
+  /** The latest use among the candidates of the last sample; -1 before the first. */
+  private long latestUse = -1;
+
+  /** What tells when the keys of one group were last used. */
+  record Uses(RecentReads reads, UseClock clock) {}
+
   private record Candidate(KeySampler.Key key, long lastUse) {}
 
   /** The keys for one command, their size, and the unmeasured objects among them. */
@@ -47,8 +53,8 @@ final class VictimPool {
     this.sampler = new KeySampler(database, policy, ownership);
   }
 
-  /** Chooses keys of {@code wanted} bytes, or as many as one round may. */
-  Batch choose(StorageView rows, RecentReads reads, long wanted, long heapBytes) {
+  /** Chooses keys of {@code wanted} bytes, or as many as one round may and are old enough. */
+  Batch choose(StorageView rows, Uses uses, long wanted, long leastMillis, long heapBytes) {
     rest = Math.max(0, rest - 1);
     workLeft = WORK_MAX;
     sampler.beginRound(heapBytes);
@@ -60,10 +66,11 @@ final class VictimPool {
         && chosen.size() < Eviction.VICTIMS_MAX
         && nameBytes < NAME_BYTES_MAX
         && workLeft > 0
-        && refill(rows, reads, chosen.keySet())) {
+        && refill(rows, uses, chosen.keySet())
+        && !age(uses.clock()).isBelow(leastMillis)) {
       Candidate next = pool.removeFirst();
       KeySampler.Key key = next.key();
-      if (lastUse(key, reads) <= next.lastUse()) {
+      if (lastRead(key, uses) <= next.lastUse()) {
         chosen.put(key.name(), new Eviction.Victim(key.name(), key.modRevision()));
         nameBytes += key.name().length();
         bytes += key.name().length() + valueBytes(rows, key, objects);
@@ -72,13 +79,20 @@ final class VictimPool {
     return new Batch(List.copyOf(chosen.values()), bytes, objects);
   }
 
+  /** How old all candidates are. The oldest alone would say little about the next ones. */
+  UsageReport.Age age(UseClock clock) {
+    return latestUse < 0 ? UsageReport.Age.UNKNOWN : clock.ageOf(latestUse);
+  }
+
   /** Whether the last search has found no key that may go. */
   boolean isExhausted() {
     return exhausted;
   }
 
-  /** Returns whether there is a candidate. */
-  private boolean refill(StorageView rows, RecentReads reads, Set<Bytes> chosen) {
+  /**
+   * Draws a sample if it needs one, within the round's bound; returns whether it has a candidate.
+   */
+  boolean refill(StorageView rows, Uses uses, Set<Bytes> chosen) {
     if (pool.isEmpty() && rest == 0) {
       Optional<List<KeySampler.Key>> sample = sampler.next(rows);
       List<KeySampler.Key> keys = sample.orElse(List.of());
@@ -86,16 +100,22 @@ final class VictimPool {
       rest = sample.isPresent() && keys.isEmpty() ? REST_ROUNDS : 0;
       keys.stream()
           .filter(key -> !chosen.contains(key.name()))
-          .map(key -> new Candidate(key, lastUse(key, reads)))
-          .sorted(Comparator.comparingLong(Candidate::lastUse))
+          .map(
+              key ->
+                  new Candidate(
+                      key, Math.max(uses.clock().timeOf(key.modRevision()), lastRead(key, uses))))
+          .sorted(
+              Comparator.comparingLong(Candidate::lastUse)
+                  .thenComparingLong(one -> one.key().modRevision()))
           .limit(1 + keys.size() / SAMPLED_PER_VICTIM)
           .forEachOrdered(pool::add);
+      latestUse = pool.isEmpty() ? latestUse : pool.getLast().lastUse();
     }
     return !pool.isEmpty();
   }
 
-  private long lastUse(KeySampler.Key key, RecentReads reads) {
-    return Math.max(key.modRevision(), reads.revisionOf(RecentReads.hash(database, key.name())));
+  private long lastRead(KeySampler.Key key, Uses uses) {
+    return uses.reads().timeOf(RecentReads.hash(database, key.name()));
   }
 
   private long valueBytes(StorageView rows, KeySampler.Key key, List<Weighed> objects) {

@@ -3,9 +3,11 @@ package io.raftwood.redis.store;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.CrowdedWrites;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
@@ -33,6 +35,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.eviction.LimitGate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,8 @@ import java.util.function.Supplier;
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements GroupStore {
 
+  private static final Duration OWN_READ_TIMEOUT = Duration.ofSeconds(2);
+
   private final GroupClient client;
   private final KvGroups groups;
   private final StorePolicy policy;
@@ -54,7 +59,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private final TransactionSteps encoder;
   private final BooleanSupplier mayLackPins;
   private final LimitGate limits;
-  private final WorkerAllowance allowance = new WorkerAllowance();
+  private final WorkerAllowance allowance = new WorkerAllowance(System::nanoTime);
 
   /**
    * A store that reaches groups through {@code client}.
@@ -214,20 +219,42 @@ public final class ReplicatedRedisStore implements GroupStore {
     if (WorkerAllowance.takesJobs(command)) {
       return reply.thenApply(
           done -> {
-            allowance.earn(command, done.value());
+            allowance.earn(command, done.value(), reader(options));
             return done;
           });
     }
     return reply;
   }
 
+  /** For reads on the node's own behalf, which may outlast the request with {@code options}. */
+  private QueueBacklogs.Reader reader(RequestOptions options) {
+    return read -> {
+      Deadline deadline = Deadline.after(OWN_READ_TIMEOUT);
+      return route(
+              read,
+              new RequestOptions(
+                  ReadConsistency.LINEARIZABLE,
+                  false,
+                  deadline,
+                  Optional.empty(),
+                  options.executor()))
+          .thenApply(Replicated::value);
+    };
+  }
+
   private CompletableFuture<Replicated<RedisReply>> sendOrSpend(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     Optional<LimitGate.Full> full = limits.obstacle(command);
-    if (full.isPresent()) {
-      return sendAtLimit(full.get(), command, key, slots, options);
-    }
+    return full.isPresent()
+        ? sendAtLimit(full.get(), command, key, slots, options)
+        : sendToDisks(command, key, slots, options);
+  }
+
+  /** Sends a command that no limit stops, and tries once more if the disks are full. */
+  private CompletableFuture<Replicated<RedisReply>> sendToDisks(
+      RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, key, slots, options);
+    allowance.observe(command, reply);
     if (!command.writes()
         || options.bundle().isPresent()
         || command.has(CommandFlag.ALLOWED_WHEN_FULL)) {
@@ -258,12 +285,15 @@ public final class ReplicatedRedisStore implements GroupStore {
           .get()
           .thenComposeAsync(ended -> sendOrSpend(command, key, slots, options), options.executor());
     }
-    return sendToFullDisks(command, key, slots, options)
-        .orElseGet(() -> replied(full.error()))
+    Optional<CompletableFuture<Replicated<RedisReply>>> sent =
+        command instanceof GenericCommand script && script.has(CommandFlag.SCRIPT)
+            ? Optional.of(sendToDisks(script.inMode(policy.modeAtLimit()), key, slots, options))
+            : sendToFullDisks(command, key, slots, options);
+    return sent.orElseGet(() -> replied(limits.refuse(full)))
         .thenApply(
             done ->
                 done.value().equals(RedisErrors.SCRIPT_ADDS)
-                    ? new Replicated<>(full.error(), done.appliedIndex(), false)
+                    ? new Replicated<>(limits.refuse(full), done.appliedIndex(), false)
                     : done);
   }
 
@@ -284,7 +314,10 @@ public final class ReplicatedRedisStore implements GroupStore {
       return Optional.empty();
     }
     CompletableFuture<Replicated<RedisReply>> replies =
-        attempt(options.alone(), () -> together(key, steps, options.alone()));
+        allowance
+            .prepare(calls.calls(), reader(options))
+            .thenCompose(
+                ready -> attempt(options.alone(), () -> together(key, steps, options.alone())));
     return Optional.of(
         command instanceof RedisTransaction
             ? replies

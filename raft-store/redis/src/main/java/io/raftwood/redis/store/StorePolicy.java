@@ -4,6 +4,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.level.LevelLimits;
+import io.raftwood.redis.Invocation;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 
@@ -37,6 +38,13 @@ public record StorePolicy(
   /** For {@link io.raftwood.raft.transaction.Transaction#workMax}. */
   long carriedWorkMax() {
     return workMax != DEFAULT_WORK_MAX && isCarried() ? workMax : 0;
+  }
+
+  /** How a script runs in a database that is at its limit. */
+  Invocation.Mode modeAtLimit() {
+    return Feature.SCRIPTS_AT_LIMITS.isEnabledAt(level.getAsInt())
+        ? Invocation.Mode.AT_LIMIT
+        : Invocation.Mode.REMOVE_ONLY;
   }
 
   private boolean isCarried() {

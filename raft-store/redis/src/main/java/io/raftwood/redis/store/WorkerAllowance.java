@@ -10,13 +10,15 @@ import io.raftwood.redis.syntax.Draining;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
  * How many bytes this node may still write to each database while disks are full. A worker writes
  * in order to drain its queue: Celery's stores each job that it pops as unacknowledged, on another
- * connection, and would lose the job if that were refused. So every job that is taken pays for some
+ * connection, and would lose the job if that were refused. So every job of a backlog pays for some
  * writes. Thread-safe.
  */
 final class WorkerAllowance {
@@ -31,7 +33,10 @@ final class WorkerAllowance {
 
   private final AtomicLongArray bytes = new AtomicLongArray(KvLimits.DATABASES);
 
-  WorkerAllowance() {
+  private final QueueBacklogs backlogs;
+
+  WorkerAllowance(LongSupplier nanos) {
+    backlogs = new QueueBacklogs(nanos);
     for (int database = 1; database < bytes.length(); database++) {
       bytes.set(database, INITIAL_BYTES);
     }
@@ -48,13 +53,14 @@ final class WorkerAllowance {
   }
 
   /** Notes the reply to a command that {@link #takesJobs}. */
-  void earn(RedisCommand command, RedisReply reply) {
+  void earn(RedisCommand command, RedisReply reply, QueueBacklogs.Reader reader) {
     if (command instanceof RedisTransaction transaction && reply instanceof RedisReply.Array all) {
       for (int i = 0; i < all.replies().size(); i++) {
-        earn(transaction.calls().get(i), all.replies().get(i));
+        earn(transaction.calls().get(i), all.replies().get(i), reader);
       }
     } else if (takesJobs(command)) {
       Draining.jobs(command, reply)
+          .filter(jobs -> backlogs.take(command.database(), RedisTransaction.keys(command), reader))
           .map(jobs -> BYTES_PER_JOB + 2 * dataBytes(jobs))
           .ifPresent(
               credit ->
@@ -66,8 +72,34 @@ final class WorkerAllowance {
   boolean spend(List<RedisCommand> calls, long cost) {
     int database = calls.get(0).database();
     boolean moves = moves(calls);
+    backlogs.noteFull(database);
     return calls.stream().allMatch(call -> call.database() == database && admits(call, moves))
         && bytes.getAndUpdate(database, old -> old >= cost ? old - cost : old) >= cost;
+  }
+
+  /** Completes when {@code calls}, which are paid for, can be sent. */
+  CompletableFuture<Void> prepare(List<RedisCommand> calls, QueueBacklogs.Reader reader) {
+    return backlogs.meet(
+        calls.get(0).database(), List.copyOf(keys(calls, CommandFlag.FILLS_QUEUE)), reader);
+  }
+
+  /** Learns from the {@code reply} to a write without an allowance whether there is room again. */
+  void observe(RedisCommand command, CompletableFuture<?> reply) {
+    if (!backlogs.isAnyFull()) {
+      return;
+    }
+    if (command instanceof RedisTransaction transaction) {
+      transaction.calls().stream()
+          .filter(WorkerAllowance::adds)
+          .findFirst()
+          .ifPresent(call -> observe(call, reply));
+    } else if (adds(command)) {
+      var unused = reply.thenRun(() -> backlogs.noteRoom(command.database()));
+    }
+  }
+
+  private static boolean adds(RedisCommand call) {
+    return call.has(CommandFlag.STORES_ARGUMENTS) && !call.has(CommandFlag.KEEPS_SIZE);
   }
 
   /** A job goes from one place to another. A producer removes nothing, or from its own queue. */

@@ -16,8 +16,10 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.row.Catalogue;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.eviction.UsageReport.Age;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,8 @@ class EvictorTest {
     node.rounds(1);
     node.repeat(2, 100, write + VALUE);
     node.repeat(1, 100, write + VALUE);
+    // SADD and ZADD are noted as uses too, and those of one round have no order.
+    node.rounds(1);
     node.repeat(1, 10, "type k#");
     List<Event> events = new ArrayList<>();
     node.redis.onEvents(events::addAll);
@@ -130,9 +134,9 @@ class EvictorTest {
     node.allowFlush = Optional.of(false);
     node.rounds(1);
     node.allowFlush = Optional.empty();
-    hear(new UsageReport.Part("data-1", 1, 0, 0, false, false));
+    hear(part(1, 0, 0, false, false));
     assertThat(node.keys(0)).isEqualTo(10);
-    hear(new UsageReport.Part("data-1", 1, 0, 0, true, false));
+    hear(part(1, 0, 0, true, false));
     assertThat(node.keys(0)).isEqualTo(5);
   }
 
@@ -140,9 +144,9 @@ class EvictorTest {
   void aGroupEvictsItsShareAndIgnoresASizeFromBeforeASplit() {
     node.repeat(1, 100, "set k# " + VALUE);
     node.limit(1, 20_000, ALLKEYS_LRU);
-    hear(new UsageReport.Part("data-1", 0, 1, 30_000, true, false));
+    hear(part(0, 1, 30_000, true, false));
     assertThat(node.keys(1)).isEqualTo(100);
-    hear(new UsageReport.Part("data-1", 1, 1, 30_000, true, false));
+    hear(part(1, 1, 30_000, true, false));
     assertThat(node.keys(1)).isEqualTo(50);
   }
 
@@ -151,11 +155,113 @@ class EvictorTest {
     node.repeat(1, 100, "set k# " + VALUE);
     node.limit(1, 20_000, ALLKEYS_LRU);
     for (int bytes = 30_000; bytes >= 18_000; bytes -= 500) {
-      hear(new UsageReport.Part("data-1", 1, 1, bytes, true, false));
+      hear(part(1, 1, bytes, true, false));
     }
     assertThat(node.keys(1)).isEqualTo(50);
     node.rounds(100);
     assertThat(node.keys(1)).isEqualTo(20);
+  }
+
+  /** Fills half of a limit of 20,000 bytes with keys that are ten seconds old. */
+  private static void fillHalf(LimitedNode leader) {
+    leader.limit(1, 20_000, ALLKEYS_LRU);
+    leader.rounds(1);
+    leader.repeat(1, 100, "set k# " + VALUE);
+    leader.pass(11);
+  }
+
+  @Test
+  void aGroupLeavesTheExcessToOneWithOlderKeys() {
+    fillHalf(node);
+    for (int i = 0; i < 30; i++) {
+      hear(11_000, new Age(60_000, false));
+    }
+    assertThat(node.keys(1)).isEqualTo(100);
+    assertThat(node.sent.get(node.sent.size() - 1).parts().get(0).age().millis())
+        .isBetween(10_000L, 11_000L);
+  }
+
+  @Test
+  void theGroupWithTheOldestKeysEvictsAllOfTheExcessButNoKeyInUse() {
+    fillHalf(node);
+    hear(14_000, new Age(1000, false));
+    hear(14_000, new Age(1000, false));
+    assertThat(node.keys(1)).isEqualTo(60);
+    node.repeat(1, 100, "get k#");
+    for (int i = 0; i < 5; i++) {
+      hear(15_000, new Age(1000, false));
+    }
+    assertThat(node.keys(1)).isEqualTo(60);
+  }
+
+  @Test
+  void writersDoNotWaitLongForAnOlderGroupThatEvictsNothing() {
+    fillHalf(node);
+    hear(15_000, new Age(60_000, false));
+    node.pass(1);
+    assertThat(node.keys(1)).isEqualTo(100);
+    node.pass(2);
+    assertThat(node.keys(1)).isLessThan(100);
+  }
+
+  @Test
+  void aGroupWaitsOnlyBrieflyToHearHowOldTheKeysOfAnotherAre() {
+    fillHalf(node);
+    hear(11_000, Age.UNKNOWN);
+    assertThat(node.keys(1)).isEqualTo(100);
+    node.rounds(3);
+    assertThat(node.keys(1)).isLessThan(100);
+  }
+
+  @Test
+  void keysFromBeforeANodesStartAreNotTakenForYoung() {
+    node.repeat(1, 100, "set k# " + VALUE);
+    node.limit(1, 20_000, ALLKEYS_LRU);
+    hear(30_000, new Age(60_000, false));
+    assertThat(node.keys(1)).isEqualTo(50);
+  }
+
+  @Test
+  void reportsKeepTheFormatOfTheReleaseAtItsLevel() {
+    LimitedNode old = new LimitedNode(FeatureLevel.RELEASE_1_2);
+    fillHalf(old);
+    old.repeat(1, 150, "set more# " + VALUE);
+    old.rounds(2);
+    assertThat(old.gate.evictedKeys()).isPositive();
+    assertThat(old.sent).allMatch(report -> UsageReport.LAYOUT.encode(report).at(0) == 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "set used v nx",
+        "hsetnx used f v",
+        "sadd used m",
+        "zadd used nx 1 m",
+        "setnx used v"
+      })
+  void aWriteThatChangesNothingIsAUse(String write) {
+    node.limit(1, 5000, ALLKEYS_LRU);
+    for (int i = 0; i < 20; i++) {
+      node.call(1, write);
+      node.repeat(1, 10, "set " + i + ":# " + VALUE);
+      node.rounds(1);
+      assertThat(node.matching(1, "used")).isOne();
+    }
+    assertThat(node.gate.evictedKeys()).isPositive();
+  }
+
+  @Test
+  void aFullDatabaseRefusesAndCountsOnlyWhatAddsData() {
+    node.repeat(1, 10, "set k# " + VALUE);
+    node.limit(1, 500, NOEVICTION);
+    node.rounds(1);
+    assertFull(node.call(1, "set large " + VALUE.repeat(1000)));
+    node.repeat(1, 2000, "expire k10000 #");
+    node.repeat(1, 1, "rename k10001 other");
+    node.repeat(1, 1, "eval redis.call('expire','other',60) 0");
+    assertFull(node.call(1, "eval redis.call('append','other',60) 0"));
+    assertThat(node.gate.refusedWrites(1)).isEqualTo(2);
   }
 
   @Test
@@ -200,11 +306,11 @@ class EvictorTest {
   void aWriterIsRefusedSoonOnlyIfNoGroupHasAKeyToEvict() {
     node.repeat(1, 10, "set k# " + VALUE);
     node.limit(1, 500, VOLATILE_LRU);
-    hear(new UsageReport.Part("data-1", 1, 1, 100, true, false));
+    hear(part(1, 1, 100, true, false));
     CompletableFuture<RedisReply> write = node.send(1, "rpush late v", Duration.ofDays(1));
     node.pass(3);
     assertThat(write).isNotDone();
-    hear(new UsageReport.Part("data-1", 1, 1, 100, true, true));
+    hear(part(1, 1, 100, true, true));
     assertFull(write.getNow(RedisReply.NIL));
   }
 
@@ -239,15 +345,30 @@ class EvictorTest {
     assertThat(LimitMachine.set(3, new DatabaseLimit(5, VOLATILE_LRU)).payload().toHex())
         .isEqualTo("01030502");
     UsageReport report =
-        new UsageReport(List.of(new UsageReport.Part("g", 2, 3, 4, true, false)), 5, List.of(6L));
+        new UsageReport(
+            List.of(new UsageReport.Part("g", 2, 3, 4, true, false, Age.UNKNOWN)), 5, List.of(6L));
     assertThat(UsageReport.LAYOUT.encode(report).toHex())
         .isEqualTo("01010167020304010005010000000000000006");
+    UsageReport.Part aged = new UsageReport.Part("g", 2, 3, 4, true, false, new Age(7, false));
+    assertThat(UsageReport.LAYOUT.encode(new UsageReport(List.of(aged), 0, List.of())).toHex())
+        .isEqualTo("02010167020304010007000000");
   }
 
   private void chooseAll(int database) {
     node.confirmation = new CompletableFuture<>();
     node.limit(database, 1, ALLKEYS_LRU);
     node.rounds(1);
+  }
+
+  /** Of a group whose keys are as old as any. */
+  private static UsageReport.Part part(
+      int epoch, int database, long bytes, boolean mayEvict, boolean exhausted) {
+    return new UsageReport.Part(
+        "data-1", epoch, database, bytes, mayEvict, exhausted, new Age(1, true));
+  }
+
+  private void hear(long bytes, Age age) {
+    hear(new UsageReport.Part("data-1", 1, 1, bytes, true, false, age));
   }
 
   private void hear(UsageReport.Part part) {

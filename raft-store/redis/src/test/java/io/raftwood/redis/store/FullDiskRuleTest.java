@@ -17,6 +17,7 @@ import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -133,8 +134,24 @@ class FullDiskRuleTest {
   void clientsSpendOnWhatScriptsMayWrite() {
     assertThat(ALL)
         .filteredOn(
-            call -> !new WorkerAllowance().spend(List.of(parse("zrem z m"), parse(call)), 0))
+            call -> !new WorkerAllowance(() -> 0).spend(List.of(parse("zrem z m"), parse(call)), 0))
         .isEqualTo(GROWING);
+  }
+
+  @Test
+  void aLimitAlsoAcceptsWhatKeepsTheSize() {
+    List<String> keeping =
+        ALL.stream().filter(call -> parse(call).has(CommandFlag.KEEPS_SIZE)).toList();
+    assertThat(keeping)
+        .map(call -> call.split(" ", 2)[0])
+        .isEqualTo(
+            calls(
+                """
+            expire, pexpire, expireat, pexpireat, persist, hgetex, hexpire, hpexpire, hexpireat,
+            hpexpireat, hpersist, getex, rename, renamenx, smove"""));
+    assertThat(join(List.of(RECORDING, RECORDING_FROM_8, GROWING)))
+        .filteredOn(call -> runs(FeatureLevel.NEWEST, Invocation.Mode.AT_LIMIT, call))
+        .isEqualTo(keeping);
   }
 
   @Test
@@ -166,25 +183,26 @@ class FullDiskRuleTest {
   private static boolean earns(String call) {
     RedisReply reply = filled(FeatureLevel.NEWEST).call(call.split(" "));
     assertThat(reply).as(call).isNotInstanceOf(RedisReply.Error.class);
-    WorkerAllowance allowance = new WorkerAllowance();
+    WorkerAllowance allowance = new WorkerAllowance(() -> 0);
     if (WorkerAllowance.takesJobs(parse(call))) {
-      allowance.earn(parse(call), reply);
+      allowance.earn(parse(call), reply, read -> new CompletableFuture<>());
     }
     return allowance.spend(List.of(parse("set result 1")), 1);
   }
 
   /** Whether full disks accept a script of these calls. */
   private static boolean runs(int level, String... calls) {
+    return runs(level, Invocation.Mode.REMOVE_ONLY, calls);
+  }
+
+  private static boolean runs(int level, Invocation.Mode mode, String... calls) {
     StringBuilder text = new StringBuilder();
     for (String call : calls) {
       text.append("redis.pcall('%s');".formatted(call.replace(" ", "','")));
     }
     GenericCommand script = (GenericCommand) parse("eval " + text + " 0");
     RedisReply reply =
-        filled(level)
-            .execute(script.inMode(Invocation.Mode.REMOVE_ONLY), TestOptions.INLINE)
-            .join()
-            .value();
+        filled(level).execute(script.inMode(mode), TestOptions.INLINE).join().value();
     if (reply instanceof RedisReply.Error error) {
       assertThat(error.code()).as("%s: %s", text, error).isEqualTo("OOM");
       return false;

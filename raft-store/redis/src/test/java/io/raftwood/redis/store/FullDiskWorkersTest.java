@@ -27,6 +27,8 @@ import io.raftwood.redis.machine.RedisMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -233,6 +235,77 @@ class FullDiskWorkersTest {
     assertThat(
             eval("redis.pcall('%s') redis.call('set', 'k', 1)".formatted(line.replace(" ", "','"))))
         .isEqualTo(OOM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zadd z # job#; zpopmin z",
+        "zadd z# 1 job; zpopmin z#",
+        "zadd z 1 a# 2 b#; zpopmin z 2",
+        "rpoplpush short other; rpoplpush other short"
+      })
+  void jobsThatCameAfterTheDisksWereFullPayForNothing(String round) {
+    redis.callIn(15, Stream.of("rpush", "short", "job").map(Bytes::utf8).toList());
+    RedisReply reply = RedisReply.OK;
+    for (int i = 0; i < 40 && reply.equals(RedisReply.OK); i++) {
+      for (String call : round.replace("#", "" + i).split("; ")) {
+        call(15, call);
+      }
+      reply = call(15, "set result" + i + " " + "r".repeat(3500));
+    }
+    assertThat(reply).isEqualTo(OOM);
+  }
+
+  @Test
+  void aBacklogDrainsWithItsResultsWhileAProducerGoesOn() {
+    IntStream.range(0, 300).forEach(i -> redis.call("zadd", "z", "" + i, "old" + i));
+    int results = 0;
+    for (int i = 0; i < 600; i++) {
+      call(0, "zpopmin z");
+      call(0, "zadd z " + (1000 + i) + " new" + i);
+      boolean stored = call(0, "set result" + i + " " + "r".repeat(3900)).equals(RedisReply.OK);
+      assertThat(stored || i >= 300).as("job %d", i).isTrue();
+      results += stored ? 1 : 0;
+    }
+    assertThat(results).isLessThan(330);
+  }
+
+  @Test
+  void eachGroupOfAStreamDrainsItsBacklog() {
+    IntStream.range(0, 20).forEach(i -> redis.call("xadd", "s", "*", "f", "v"));
+    for (String group : List.of("a", "b", "c")) {
+      redis.call("xgroup", "create", "s", group, "0");
+    }
+    for (int i = 0; i < 60; i++) {
+      call(0, "xreadgroup group " + "abc".charAt(i % 3) + " ann count 1 streams s >");
+      assertThat(call(0, "set result " + "r".repeat(4000))).isEqualTo(RedisReply.OK);
+    }
+  }
+
+  @Test
+  void jobsThatCameWhileThereWasRoomAreABacklogAgain() {
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    Stream.of("rpop queue", "rpop queue").forEach(pop -> call(0, pop));
+    space = DiskSpace.AMPLE;
+    call(0, "rpush queue " + JOB.repeat(5));
+    space = DiskSpace.FULL;
+    call(0, "rpop queue");
+    assertThat(call(0, "set result " + JOB.repeat(10))).isEqualTo(RedisReply.OK);
+  }
+
+  @Test
+  void aQueueThatWasIdleIsReadAgain() {
+    AtomicLong nanos = new AtomicLong();
+    QueueBacklogs backlogs = new QueueBacklogs(nanos::get);
+    QueueBacklogs.Reader reader = read -> CompletableFuture.completedFuture(execute(read));
+    List<Bytes> queue = List.of(Bytes.utf8("queue"));
+    backlogs.noteFull(0);
+    backlogs.meet(0, queue, reader).join();
+    assertThat(Stream.generate(() -> backlogs.take(0, queue, reader)).limit(3))
+        .containsExactly(true, true, false);
+    nanos.set(QueueBacklogs.IDLE.toNanos());
+    assertThat(backlogs.take(0, queue, reader)).isTrue();
   }
 
   @Test

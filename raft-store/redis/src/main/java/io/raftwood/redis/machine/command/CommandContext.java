@@ -156,7 +156,7 @@ public final class CommandContext {
             }
           }
           RedisReply reply = implement(spec, arguments);
-          if (mode() == Invocation.Mode.REMOVE_ONLY && spec.form().writes()) {
+          if (mode().isFull() && spec.form().writes()) {
             onFullDisks.note(spec, arguments, reply);
           }
           return reply;
@@ -172,7 +172,7 @@ public final class CommandContext {
     if (!before.budget().isLeft()) {
       throw new AbortedException(RedisErrors.CROWDED);
     }
-    if (mode() == Invocation.Mode.REMOVE_ONLY && !onFullDisks.admits(spec, arguments)) {
+    if (mode().isFull() && !onFullDisks.admits(spec, arguments)) {
       throw new AbortedException(RedisErrors.SCRIPT_ADDS);
     }
     for (Bytes argument : arguments) {

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine.command;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -11,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The write policy for one script while disks are full. It may remove data and renew a lock. Once
- * it has taken an element from a queue, it counts as a worker's script and may record the job's
- * outcome.
+ * The write policy for one script while disks or its database are full. It may remove data and
+ * renew a lock. Once it has taken an element from a queue, it counts as a worker's script and may
+ * record the job's outcome.
  */
 final class FullDiskScript {
   /** The limit on the total argument size of the writes that add data. */
@@ -40,7 +41,8 @@ final class FullDiskScript {
     // GETEX without options is parsed to a read. A flush has its flags only in the table.
     if (!call.writes()
         || call.has(CommandFlag.ALLOWED_WHEN_FULL)
-        || spec.has(CommandFlag.ALLOWED_WHEN_FULL)) {
+        || spec.has(CommandFlag.ALLOWED_WHEN_FULL)
+        || call.has(CommandFlag.KEEPS_SIZE) && context.mode() == Invocation.Mode.AT_LIMIT) {
       return true;
     }
     String name = spec.form().name();

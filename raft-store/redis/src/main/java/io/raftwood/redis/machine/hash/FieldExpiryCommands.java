@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine.hash;
 
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
+import static io.raftwood.redis.CommandFlag.KEEPS_SIZE;
 import static io.raftwood.redis.CommandFlag.LONG_REPLY;
 import static io.raftwood.redis.CommandFlag.NUMBER_PER_ARGUMENT;
 import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
@@ -40,9 +41,9 @@ public final class FieldExpiryCommands {
               times("hexpiretime", false, 1000),
               times("hpexpiretime", false, 1),
               CommandSpec.write("hpersist", -5, FieldExpiryCommands::persist)
-                  .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS),
+                  .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS, KEEPS_SIZE),
               CommandSpec.write("hgetex", -5, FieldExpiryCommands::getAndExpire)
-                  .with(RETURNS_DATA, LONG_REPLY, STORES_ARGUMENTS)
+                  .with(RETURNS_DATA, LONG_REPLY, STORES_ARGUMENTS, KEEPS_SIZE)
                   .replayed(Replay.TIMED),
               CommandSpec.write("hgetdel", -5, FieldExpiryCommands::getAndDelete)
                   .with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL),
@@ -58,7 +59,7 @@ public final class FieldExpiryCommands {
 
   private static CommandSpec expire(String name, String unit) {
     return CommandSpec.write(name, -6, (context, arguments) -> expire(context, arguments, unit))
-        .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS)
+        .with(NUMBER_PER_ARGUMENT, STORES_ARGUMENTS, KEEPS_SIZE)
         .replayed(Replay.TIMED);
   }
 
