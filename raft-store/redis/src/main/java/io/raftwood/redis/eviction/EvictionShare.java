@@ -16,6 +16,9 @@ final class EvictionShare {
   /** While writers wait, older groups that do not shrink the database are awaited for so long. */
   private static final long OVERDUE_MILLIS = 2000;
 
+  /** Spared groups that change by less than this fraction are taken to be the same ones. */
+  private static final int SPARED_DRIFT = 16;
+
   private final DatabaseLimit limit;
   private long target;
   private long othersLeast;
@@ -55,7 +58,8 @@ final class EvictionShare {
     }
     long spared = rivals.sparedBytes();
     // A large excess is divided once: a small group is done first, and would then be emptied.
-    if (patience == 0 || !limit.isFullAt(total) || spared != sparedBefore) {
+    boolean othersSpared = Math.abs(spared - sparedBefore) > sparedBefore / SPARED_DRIFT;
+    if (patience == 0 || !limit.isFullAt(total) || othersSpared) {
       target =
           (long) ((double) Math.max(0, limit.bytes() - spared) * own / Math.max(1, total - spared));
       sparedBefore = spared;

@@ -108,6 +108,12 @@ public final class LimitGate {
         : Optional.ofNullable(full.get(target));
   }
 
+  /** Since when {@code database} has been full without a break; 0 if it has room. */
+  public long fullSinceNanos(int database) {
+    Full found = full.get(database);
+    return found == null ? 0 : found.sinceNanos();
+  }
+
   /** When a write with this {@code deadline} should try again; empty if it should not wait. */
   public Optional<CompletableFuture<Void>> waitFor(Full obstacle, Deadline deadline) {
     long spare = deadline.remainingNanos() - reserve.toNanos();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,11 +29,13 @@ import java.util.function.LongSupplier;
 final class QueueBacklogs {
   private static final int QUEUES_MAX = 4096;
   private static final int KEYS_MAX = 1024;
+  private static final int NO_STAGE = -1;
 
   /** A queue that was not used for so long is read again: there may have been room meanwhile. */
   static final Duration IDLE = Duration.ofMinutes(1);
 
   private final LongSupplier nanos;
+  private final IntToLongFunction fullSince;
 
   /** Without the names, which may be long. The least recently used comes first. */
   private final Map<Id, Backlog> queues = new LinkedHashMap<>(16, 0.75f, true);
@@ -49,10 +52,19 @@ final class QueueBacklogs {
     /** Unbounded until the length is read. */
     private long jobs = Long.MAX_VALUE;
 
+    /** As many again may move on to other queues, where they earn too. */
+    private long movable = Long.MAX_VALUE;
+
+    /** Its place among queues that feed each other; a job that goes back earns no more. */
+    private int stage = NO_STAGE;
+
     private long usedNanos;
+    private long fullSince;
   }
 
-  QueueBacklogs(LongSupplier nanos) {
+  /** {@code fullSince} changes whenever a database has been below its limit. */
+  QueueBacklogs(LongSupplier nanos, IntToLongFunction fullSince) {
+    this.fullSince = fullSince;
     this.nanos = nanos;
   }
 
@@ -103,6 +115,27 @@ final class QueueBacklogs {
     return waited;
   }
 
+  /** Notes that a job goes from one queue to another. */
+  synchronized void move(int database, Bytes from, Bytes to) {
+    Backlog source = find(database, from).orElseGet(Backlog::new);
+    Optional<Backlog> target = find(database, to).filter(known -> known.jobs < Long.MAX_VALUE / 2);
+    if (source.movable > 0 && target.isPresent()) {
+      Backlog next = target.get();
+      source.movable--;
+      source.stage = Math.max(0, source.stage);
+      next.stage = next.stage == NO_STAGE ? source.stage + 1 : next.stage;
+      if (next.stage > source.stage) {
+        next.jobs++;
+        next.movable++;
+      }
+    }
+  }
+
+  /** Has the length of {@code key} read again. */
+  synchronized void forget(int database, Bytes key) {
+    queues.remove(new Id(database, ObjectKeys.place(key)));
+  }
+
   private synchronized boolean takeKnown(int database, List<Bytes> keys) {
     List<Optional<Backlog>> backlogs = keys.stream().map(key -> find(database, key)).toList();
     if (backlogs.stream().anyMatch(Optional::isEmpty)) {
@@ -118,7 +151,8 @@ final class QueueBacklogs {
     long now = nanos.getAsLong();
     Optional<Backlog> found =
         Optional.ofNullable(queues.get(new Id(database, ObjectKeys.place(key))))
-            .filter(backlog -> now - backlog.usedNanos < IDLE.toNanos());
+            .filter(backlog -> now - backlog.usedNanos < IDLE.toNanos())
+            .filter(backlog -> backlog.fullSince == fullSince.applyAsLong(database));
     found.ifPresent(backlog -> backlog.usedNanos = now);
     return found;
   }
@@ -130,6 +164,7 @@ final class QueueBacklogs {
     }
     Backlog backlog = new Backlog();
     backlog.usedNanos = nanos.getAsLong();
+    backlog.fullSince = fullSince.applyAsLong(database);
     queues.put(new Id(database, ObjectKeys.place(key)), backlog);
     if (queues.size() > QUEUES_MAX) {
       queues.remove(queues.keySet().iterator().next());
@@ -143,6 +178,7 @@ final class QueueBacklogs {
       queues.values().remove(backlog);
     } else {
       backlog.jobs = jobs;
+      backlog.movable = jobs;
     }
   }
 

@@ -59,7 +59,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private final TransactionSteps encoder;
   private final BooleanSupplier mayLackPins;
   private final LimitGate limits;
-  private final WorkerAllowance allowance = new WorkerAllowance(System::nanoTime);
+  private final WorkerAllowance allowance;
 
   /**
    * A store that reaches groups through {@code client}.
@@ -88,7 +88,8 @@ public final class ReplicatedRedisStore implements GroupStore {
       BooleanSupplier mayLackPins,
       LimitGate limits) {
     this.limits = limits;
-
+    this.allowance =
+        new WorkerAllowance(new QueueBacklogs(System::nanoTime, limits::fullSinceNanos));
     this.mayLackPins = mayLackPins;
     this.policy = policy;
     this.encoder = new TransactionSteps(policy);

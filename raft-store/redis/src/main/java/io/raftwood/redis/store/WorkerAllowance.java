@@ -9,11 +9,12 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.Draining;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How many bytes this node may still write to each database while disks are full. A worker writes
@@ -35,8 +36,8 @@ final class WorkerAllowance {
 
   private final QueueBacklogs backlogs;
 
-  WorkerAllowance(LongSupplier nanos) {
-    backlogs = new QueueBacklogs(nanos);
+  WorkerAllowance(QueueBacklogs backlogs) {
+    this.backlogs = backlogs;
     for (int database = 1; database < bytes.length(); database++) {
       bytes.set(database, INITIAL_BYTES);
     }
@@ -60,12 +61,21 @@ final class WorkerAllowance {
       }
     } else if (takesJobs(command)) {
       Draining.jobs(command, reply)
-          .filter(jobs -> backlogs.take(command.database(), RedisTransaction.keys(command), reader))
+          .filter(jobs -> isOfBacklog(command, reader))
           .map(jobs -> BYTES_PER_JOB + 2 * dataBytes(jobs))
           .ifPresent(
               credit ->
                   bytes.updateAndGet(command.database(), old -> Math.min(BYTES_MAX, old + credit)));
     }
+  }
+
+  private boolean isOfBacklog(RedisCommand take, QueueBacklogs.Reader reader) {
+    List<Bytes> keys = RedisTransaction.keys(take);
+    if (!backlogs.isAnyFull() || !take.has(CommandFlag.FILLS_QUEUE) || keys.size() != 2) {
+      return backlogs.take(take.database(), keys, reader);
+    }
+    backlogs.move(take.database(), keys.get(0), keys.get(1));
+    return backlogs.take(take.database(), keys.subList(0, 1), reader);
   }
 
   /** Pays {@code cost} for {@code calls}, if a worker may send them and enough is left. */
@@ -79,8 +89,20 @@ final class WorkerAllowance {
 
   /** Completes when {@code calls}, which are paid for, can be sent. */
   CompletableFuture<Void> prepare(List<RedisCommand> calls, QueueBacklogs.Reader reader) {
-    return backlogs.meet(
-        calls.get(0).database(), List.copyOf(keys(calls, CommandFlag.FILLS_QUEUE)), reader);
+    int database = calls.get(0).database();
+    Set<Bytes> targets = keys(calls, CommandFlag.FILLS_QUEUE);
+    Optional<Bytes> source =
+        calls.stream()
+            .filter(
+                call -> call.has(CommandFlag.REMOVES_ELEMENTS) || call.has(CommandFlag.TAKES_JOBS))
+            .flatMap(call -> RedisTransaction.keys(call).stream())
+            .filter(key -> !targets.contains(key))
+            .findFirst();
+    return backlogs
+        .meet(database, Stream.concat(source.stream(), targets.stream()).toList(), reader)
+        .thenRun(
+            () ->
+                source.ifPresent(from -> targets.forEach(to -> backlogs.move(database, from, to))));
   }
 
   /** Learns from the {@code reply} to a write without an allowance whether there is room again. */
@@ -95,6 +117,11 @@ final class WorkerAllowance {
           .ifPresent(call -> observe(call, reply));
     } else if (adds(command)) {
       var unused = reply.thenRun(() -> backlogs.noteRoom(command.database()));
+    } else if (command.has(CommandFlag.KEEPS_SIZE)) {
+      // A rename gives its target another backlog.
+      RedisTransaction.keys(command).stream()
+          .skip(1)
+          .forEach(key -> backlogs.forget(command.database(), key));
     }
   }
 

@@ -134,7 +134,9 @@ class FullDiskRuleTest {
   void clientsSpendOnWhatScriptsMayWrite() {
     assertThat(ALL)
         .filteredOn(
-            call -> !new WorkerAllowance(() -> 0).spend(List.of(parse("zrem z m"), parse(call)), 0))
+            call ->
+                !new WorkerAllowance(new QueueBacklogs(() -> 0, database -> 0))
+                    .spend(List.of(parse("zrem z m"), parse(call)), 0))
         .isEqualTo(GROWING);
   }
 
@@ -183,7 +185,7 @@ class FullDiskRuleTest {
   private static boolean earns(String call) {
     RedisReply reply = filled(FeatureLevel.NEWEST).call(call.split(" "));
     assertThat(reply).as(call).isNotInstanceOf(RedisReply.Error.class);
-    WorkerAllowance allowance = new WorkerAllowance(() -> 0);
+    WorkerAllowance allowance = new WorkerAllowance(new QueueBacklogs(() -> 0, database -> 0));
     if (WorkerAllowance.takesJobs(parse(call))) {
       allowance.earn(parse(call), reply, read -> new CompletableFuture<>());
     }

@@ -271,6 +271,41 @@ class FullDiskWorkersTest {
     assertThat(results).isLessThan(330);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"rpoplpush old next", "zrem due job#; lpush next job#", "rename old next"})
+  void aBacklogThatMovesOnStillPaysForItsResults(String move) {
+    for (int i = 0; i < 20; i++) {
+      redis.call("rpush", "old", "job" + i);
+      redis.call("zadd", "due", "1", "job" + i);
+    }
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    call(0, "rpop queue");
+    // Meets the next queue while it is empty.
+    redis.call("rpush", "next", "job");
+    call(0, "rpop next");
+    for (int i = 0; i < 20; i++) {
+      if (move.contains(";")) {
+        multi(0, move.replace("#", "" + i).split("; "));
+      } else {
+        // A limit lets a rename pass; full disks do not.
+        space = move.startsWith("rename") ? DiskSpace.AMPLE : DiskSpace.FULL;
+        call(0, move);
+        space = DiskSpace.FULL;
+      }
+    }
+    for (int bytes = 1 << 18; bytes > 0; bytes /= 2) {
+      call(0, "set spent " + "r".repeat(bytes));
+    }
+
+    for (int i = 0; i < 20; i++) {
+      call(0, "rpop next");
+      assertThat(call(0, "set result " + "r".repeat(4000)))
+          .as("job %d", i)
+          .isEqualTo(RedisReply.OK);
+    }
+  }
+
   @Test
   void eachGroupOfAStreamDrainsItsBacklog() {
     IntStream.range(0, 20).forEach(i -> redis.call("xadd", "s", "*", "f", "v"));
@@ -294,17 +329,19 @@ class FullDiskWorkersTest {
     assertThat(call(0, "set result " + JOB.repeat(10))).isEqualTo(RedisReply.OK);
   }
 
-  @Test
-  void aQueueThatWasIdleIsReadAgain() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQueueIsReadAgainAfterItWasIdleOrItsDatabaseHadRoom(boolean idle) {
     AtomicLong nanos = new AtomicLong();
-    QueueBacklogs backlogs = new QueueBacklogs(nanos::get);
+    AtomicLong fullSince = new AtomicLong(1);
+    QueueBacklogs backlogs = new QueueBacklogs(nanos::get, database -> fullSince.get());
     QueueBacklogs.Reader reader = read -> CompletableFuture.completedFuture(execute(read));
     List<Bytes> queue = List.of(Bytes.utf8("queue"));
     backlogs.noteFull(0);
     backlogs.meet(0, queue, reader).join();
     assertThat(Stream.generate(() -> backlogs.take(0, queue, reader)).limit(3))
         .containsExactly(true, true, false);
-    nanos.set(QueueBacklogs.IDLE.toNanos());
+    (idle ? nanos : fullSince).set(QueueBacklogs.IDLE.toNanos());
     assertThat(backlogs.take(0, queue, reader)).isTrue();
   }
 

@@ -49,6 +49,7 @@ public final class MeasuringWalk implements AutoCloseable {
       return results;
     }
     workLeft = STEP_WORK;
+    boolean resumed = unread.isPresent();
     moment = moment.or(() -> Optional.of(database.moment()));
     try (StorageCursor heads = moment.get().scan(ahead)) {
       ahead = HEADS;
@@ -58,9 +59,11 @@ public final class MeasuringWalk implements AutoCloseable {
           ahead = new KeyRange(head, HEADS.to());
           break;
         }
+        // An old snapshot pins dead rows, so it serves only the object that it was kept for.
+        workLeft = resumed ? 0 : workLeft;
       }
     }
-    if (unread.isEmpty()) {
+    if (unread.isEmpty() || !results.isEmpty()) {
       close();
     }
     return results;

@@ -383,7 +383,9 @@ public final class StoredObject {
     }
     replace(from.type());
     long number = present.orElseThrow().number();
-    rows.forEach(row -> elements.add(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
+    // An emptied stream may still have the dead row of the highest ID.
+    BiConsumer<Bytes, Bytes> put = from.size() == 0 ? batch::put : elements::add;
+    rows.forEach(row -> put.accept(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
     reshape(from.size(), from.floor(), from.detail());
     expireAt(from.expiryMillis());
     save();

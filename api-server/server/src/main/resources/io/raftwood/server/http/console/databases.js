@@ -28,7 +28,7 @@ export function databases(screen) {
     ]);
     renew(
       live,
-      table(['Database', 'Keys', 'Estimated size', 'Limit', ...(changes ? ['Actions'] : [])], rows),
+      table(['Database', 'Keys', 'Size', 'Limit', ...(changes ? ['Actions'] : [])], rows),
       listing.unavailable.length > 0 && el('p', { class: 'warn' }, '! Without the keys of ' + listing.unavailable.join(', ')),
     );
   };
