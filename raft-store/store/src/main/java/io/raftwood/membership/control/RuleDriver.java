@@ -1,11 +1,5 @@
 package io.raftwood.membership.control;
 
-import java.util.function.Consumer;
-import io.raftwood.membership.placement.HostedReplica;
-import io.raftwood.membership.placement.HostedReplicas;
-import io.raftwood.membership.meta.MetaClient;
-import io.raftwood.raft.Query;
-import io.raftwood.raft.Replicated;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -17,15 +11,18 @@ import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.kv.machine.RuleCheck;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.membership.meta.MetaClient;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.routing.RequestRouter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +69,9 @@ public final class RuleDriver {
     /** The cluster's level, or the higher one that a node which has just started expects. */
     int likelyLevel();
 
-    /** Whether this process has just founded the cluster, which has {@code level} or is about to. */
+    /**
+     * Whether this process has just founded the cluster, which has {@code level} or is about to.
+     */
     boolean hasJustFounded(int level);
   }
 
@@ -130,7 +130,8 @@ public final class RuleDriver {
     }
     for (GroupRecord group : map.dataGroups()) {
       replicas
-          .hosted(group.name()).map(HostedReplica::group)
+          .hosted(group.name())
+          .map(HostedReplica::group)
           .filter(replica -> replica.leads() && replica.ownership().epoch() < change.slotEpoch())
           .ifPresent(replica -> adopt(replica, group, map.sharding()));
     }

@@ -1,34 +1,31 @@
 package io.raftwood.membership.control;
 
-import java.util.function.Function;
-import io.raftwood.membership.placement.HostedReplica;
-import io.raftwood.membership.placement.HostedReplicas;
-import io.raftwood.membership.meta.MetaClient;
-import io.raftwood.raft.RaftGroup;
-import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.level.Feature;
-import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.SplitEvent;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +65,7 @@ final class SplitDriver {
   void tick() {
     ClusterMap map = cluster.map().orElseThrow();
     for (HostedReplica hosted : replicas.hosted()) {
- RaftGroup replica = hosted.group();
+      RaftGroup replica = hosted.group();
       if (replica.leads()
           && Feature.SPLITS.isEnabledAt(replica.level())
           && !busy.contains(replica.group())) {
@@ -82,7 +79,7 @@ final class SplitDriver {
   }
 
   private void drive(ClusterMap map, HostedReplica hosted) {
- RaftGroup replica = hosted.group();
+    RaftGroup replica = hosted.group();
     Ownership own = replica.ownership();
     Optional<GroupSplit> pending = map.sharding().pending();
     if (pending.filter(split -> split.child().equals(replica.group())).isPresent()) {
@@ -97,7 +94,7 @@ final class SplitDriver {
   }
 
   private void advance(ClusterMap map, HostedReplica hosted, GroupSplit split) {
- RaftGroup parent = hosted.group();
+    RaftGroup parent = hosted.group();
     Ownership own = parent.ownership();
     SlotRule rule = map.sharding().rule();
     if (own.cut() != split.cut() || !own.rule().equals(rule)) {
@@ -125,7 +122,8 @@ final class SplitDriver {
       // both before.
       run(
           parent,
-          snapshot.apply(split.parent())
+          snapshot
+              .apply(split.parent())
               .thenCompose(
                   taken ->
                       tell(
