@@ -75,7 +75,8 @@ final class AdminCacheCommand implements Callable<Integer> {
               paramLabel = "NODE",
               split = ",",
               description =
-                  "The voters that are down and stay off. If they were only cut off, they would go on serving the old content.")
+                  "The voters that are down and stay off. If they were only cut off, they would go"
+                      + " on serving the old content.")
           List<String> lost,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
     ApiClient calls = asked.client();
