@@ -26,14 +26,21 @@ final class Strangers {
 
   /** A node that is no member yet belongs where it is listed. */
   private static Optional<String> soleClaimant(JoinState facts) {
-    FormationPlan.Node self = facts.plan().node(facts.self().name()).orElseThrow();
     Set<String> claimants =
         facts.members().stream()
-            .map(reply -> reply.map().orElseGet(() -> InitialPlacement.of(formation(reply))))
-            .filter(self::isListedIn)
-            .map(ClusterMap::clusterId)
+            .flatMap(reply -> claim(facts, reply).stream())
             .collect(Collectors.toSet());
     return claimants.size() == 1 ? claimants.stream().findFirst() : Optional.empty();
+  }
+
+  /** The cluster that has sent {@code reply}, if it lists this node. */
+  private static Optional<String> claim(JoinState facts, HelloResponse reply) {
+    FormationPlan.Node self = facts.plan().node(facts.self().name()).orElseThrow();
+    return Optional.of(reply)
+        .filter(member -> member.identity().formed())
+        .map(member -> member.map().orElseGet(() -> InitialPlacement.of(formation(member))))
+        .filter(self::isListedIn)
+        .map(ClusterMap::clusterId);
   }
 
   /** Whether only strangers have replied so far, and the node's own cluster may still do so. */
@@ -45,18 +52,26 @@ final class Strangers {
   }
 
   /**
-   * The facts without the strangers, if the node's own cluster has replied. They still count if
-   * they are half of a member's peers, or if their cluster may have been recovered from this one.
+   * The facts without the strangers. They still count if they are half of a member's peers, or if
+   * their cluster may have been recovered from this one. While the node's own cluster is silent,
+   * only a member dismisses any, and only those that are certainly unrelated.
    */
   JoinState dismissed() {
-    if (!ownReplied() || facts.self().formed() && facts.isHalfForeign()) {
+    boolean ownReplied = ownReplied();
+    if (facts.self().formed() ? facts.isHalfForeign() : !ownReplied) {
       return facts;
     }
     return facts.without(
         facts.replies().entrySet().stream()
             .filter(reply -> isStranger(reply) && !maySucceedOurs(reply.getValue()))
+            .filter(reply -> ownReplied || isUnrelated(reply.getValue()))
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet()));
+  }
+
+  /** A cluster that lists this node may be the right one, and this disk the wrong one. */
+  private boolean isUnrelated(HelloResponse reply) {
+    return !reply.identity().formed() || reply.showsFounder() && claim(facts, reply).isEmpty();
   }
 
   private boolean ownReplied() {

@@ -298,6 +298,15 @@ class JoinRulesTest {
     }
 
     @Test
+    void afterAPowerFailureTheFirstMemberStartsBesideAStranger() {
+      patienceOver = true;
+      for (HelloResponse stranger : strangers()) {
+        replies.put("n2", stranger);
+        assertThat(next(again)).as("%s", stranger).isInstanceOf(JoinStep.Enter.class);
+      }
+    }
+
+    @Test
     void strangersAtTheAddressesOfRemovedFoundersAreNoHalf() {
       reply(member(3), MAP, Map.of());
       replies.put("removed", strangers().get(0));
