@@ -435,6 +435,20 @@ tests:
               summary: A leader gave up retaining its log for a replica that is being copied
               runbook: docs/operations/runbook.md#raftwoodcopyatrisk
 
+  - name: a group with its majority in one zone
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_alarms{instance="a", kind="zone"}', values: "1x20"}
+    alert_rule_test:
+      - {alertname: RaftwoodZoneAtRisk, eval_time: 10m, exp_alerts: []}
+      - alertname: RaftwoodZoneAtRisk
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A group would not outlast the loss of one zone
+              runbook: docs/operations/runbook.md#raftwoodzoneatrisk
+
   - name: a database that refuses writes for a while, and one that does not
     interval: 15s
     input_series:

@@ -248,6 +248,14 @@ groups:
           summary: "{{ $labels.instance }} keeps less history than history.retention asks for"
           runbook: docs/operations/runbook.md#raftwoodhistoryshortened
 
+      - alert: RaftwoodZoneAtRisk
+        expr: max(raftwood_alarms{kind="zone"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A group would not outlast the loss of one zone"
+          runbook: docs/operations/runbook.md#raftwoodzoneatrisk
+
       - alert: RaftwoodCopyAtRisk
         expr: max(raftwood_alarms{kind="copy"}) > 0
         for: 5m

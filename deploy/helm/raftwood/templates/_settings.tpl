@@ -44,7 +44,7 @@ setting that it does not know. So the settings that are newer than 1.0.0 are var
     {{- end }}
   {{- end }}
 {{- end }}
-{{- $newer := "^(auth.app-|cluster.(founding-|level-)|history[.]|node.drain-delay|redis.(announce-|master-name|sentinel-|work-max)|storage.read-)" }}
+{{- $newer := "^(auth.app-|cluster.(founding-|level-)|history[.]|node.(drain-delay|zone)|redis.(announce-|master-name|sentinel-|work-max)|storage.read-)" }}
 {{- $file := dict }}
 {{- $variables := dict }}
 {{- range $key, $value := $all }}

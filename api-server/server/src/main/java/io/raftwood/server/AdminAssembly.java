@@ -4,8 +4,10 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.control.ZoneKeeper;
 import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
@@ -47,6 +49,7 @@ import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.server.warmup.WarmUpStatus;
 import io.raftwood.top.RequestSampler;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -174,7 +177,18 @@ record AdminAssembly(
             new Readiness.Cache(node.cache.takesPart(), node.cache::awaited),
             NodeTls.checks(config));
     node.membership.alsoTick(readiness::tick);
-    return () -> warmth.addTo(readiness.checks());
+    var zones =
+        new ZoneKeeper(
+            node.membership.loops(),
+            self,
+            config.node().zone(),
+            () -> node.levels.hasJustFounded(Feature.ZONES.level()));
+    node.membership.alsoTick(zones::tick);
+    return () -> {
+      List<HealthCheck> checks = new ArrayList<>(readiness.checks());
+      zones.obstacle().ifPresent(why -> checks.add(new HealthCheck("zone", false, why)));
+      return warmth.addTo(checks);
+    };
   }
 
   private HashCheck hashCheck() {

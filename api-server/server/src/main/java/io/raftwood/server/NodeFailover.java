@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
@@ -176,7 +177,12 @@ final class NodeFailover {
     Hello hello =
         election.tick(
             own(nodes),
-            new MasterElection.Cluster(members, first.get().voters(), decides, this::groupsLed));
+            new MasterElection.Cluster(
+                members,
+                first.get().voters(),
+                decides,
+                this::groupsLed,
+                new ZoneRule(node.cluster.map().orElseThrow())::leaderRank));
     sent.keySet().retainAll(members);
     nodes.stream()
         .filter(other -> !other.name().equals(hello.node()))

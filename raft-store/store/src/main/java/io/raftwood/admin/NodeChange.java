@@ -99,6 +99,18 @@ public sealed interface NodeChange {
     }
   }
 
+  /** Keeps leaders in {@code zones}, the best first; in none if it is empty. */
+  record PreferZones(List<String> zones) implements NodeChange {
+    public PreferZones {
+      zones = List.copyOf(zones);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.preferZones(this);
+    }
+  }
+
   /** Spreads replicas evenly. */
   record Spread() implements NodeChange {
     @Override
@@ -157,6 +169,8 @@ public sealed interface NodeChange {
     R lead(Lead change);
 
     R balanceLeaders(BalanceLeaders change);
+
+    R preferZones(PreferZones change);
 
     R spread(Spread change);
 

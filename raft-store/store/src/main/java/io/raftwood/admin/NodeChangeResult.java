@@ -7,7 +7,7 @@ import java.util.List;
  * The result of a {@link NodeChange}.
  *
  * @param verdict whether it was made
- * @param message why not, in one sentence; empty when it was made
+ * @param message why not, in one sentence; a warning or empty when it was made
  * @param epoch of the cluster map that knows of it; 0 when it was not made
  * @param groups the voters that groups are to have now, where that changed
  */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *     which own no slots of records
  * @param cache memories and epochs of the cache
  * @param sharding the slot rule and the splits
+ * @param leaderZones the zones in which leaders are preferred, the best first
  */
 public record ClusterMap(
     String clusterId,
@@ -22,12 +23,14 @@ public record ClusterMap(
     List<NodeRecord> nodes,
     List<GroupRecord> groups,
     CacheRoster cache,
-    Sharding sharding) {
+    Sharding sharding,
+    List<String> leaderZones) {
   public static final String META_GROUP = "meta";
 
   public ClusterMap {
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);
+    leaderZones = List.copyOf(leaderZones);
   }
 
   /** A map whose data groups are as they were formed. */
@@ -37,7 +40,7 @@ public record ClusterMap(
       List<NodeRecord> nodes,
       List<GroupRecord> groups,
       CacheRoster cache) {
-    this(clusterId, epoch, nodes, groups, cache, Sharding.INITIAL);
+    this(clusterId, epoch, nodes, groups, cache, Sharding.INITIAL, List.of());
   }
 
   /** A map without cache. */
@@ -97,14 +100,34 @@ public record ClusterMap(
 
   /** This map with another sharding, at the same epoch. */
   public ClusterMap with(Sharding changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed);
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed, leaderZones);
+  }
+
+  /** This map with other nodes and groups, at the same epoch. */
+  public ClusterMap with(List<NodeRecord> newNodes, List<GroupRecord> newGroups) {
+    return new ClusterMap(clusterId, epoch, newNodes, newGroups, cache, sharding, leaderZones);
+  }
+
+  /** This map with another cache, at the same epoch. */
+  public ClusterMap with(CacheRoster changed) {
+    return new ClusterMap(clusterId, epoch, nodes, groups, changed, sharding, leaderZones);
+  }
+
+  /** This map with other preferred zones, at the same epoch. */
+  public ClusterMap withLeaderZones(List<String> zones) {
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, zones);
+  }
+
+  /** This map at the next epoch. */
+  public ClusterMap next() {
+    return new ClusterMap(clusterId, epoch + 1, nodes, groups, cache, sharding, leaderZones);
   }
 
   /** This map with its pending split done at {@code revision}, at the same epoch. */
   public ClusterMap afterSplit(long revision) {
     List<GroupRecord> divided =
         groups.stream().flatMap(sharding.pending().orElseThrow()::divide).toList();
-    return new ClusterMap(clusterId, epoch, nodes, divided, cache, sharding.afterSplit(revision));
+    return with(nodes, divided).with(sharding.afterSplit(revision));
   }
 
   /** This map with {@code later}, and with the groups that its further splits have made. */
@@ -119,6 +142,6 @@ public record ClusterMap(
                 .toList();
       }
     }
-    return new ClusterMap(clusterId, epoch, nodes, divided, cache, later);
+    return with(nodes, divided).with(later);
   }
 }

@@ -19,9 +19,9 @@ import java.util.Optional;
  * The cluster map as bytes: format byte, cluster id, epoch, nodes, groups, cache ({@code
  * docs/internals/formats}). Equal maps have equal bytes.
  *
- * <p>The second format adds from when on each node's certificates count, and the third the
- * sharding. A map that needs neither has the first one, which builds of the first feature levels
- * read, too.
+ * <p>The second format adds from when on each node's certificates count, the third the sharding,
+ * and the fourth the zones. A map that needs none of these has the first one, which builds of the
+ * first feature levels read, too.
  */
 public final class ClusterMapCodec {
   private static final Layout<NodeRecord> NODE =
@@ -78,10 +78,17 @@ public final class ClusterMapCodec {
   private static final Layout<ClusterMap> LAYOUT =
       Variants.of(ClusterMap.class)
           .add(
+              4,
+              ClusterMap.class,
+              map ->
+                  !map.leaderZones().isEmpty()
+                      || map.nodes().stream().anyMatch(node -> !node.zone().isEmpty()),
+              ClusterMapCodec::withZones)
+          .add(
               3,
               ClusterMap.class,
               map -> !map.sharding().equals(Sharding.INITIAL),
-              f -> withCertificates(f).with(f.field(ClusterMap::sharding, Sharding.LAYOUT)))
+              ClusterMapCodec::withSharding)
           .add(
               2,
               ClusterMap.class,
@@ -114,5 +121,19 @@ public final class ClusterMapCodec {
       nodes.add(node.withCertificatesFrom(f.counter(unused -> node.certificatesFrom())));
     }
     return new ClusterMap(map.clusterId(), map.epoch(), nodes, map.groups(), map.cache());
+  }
+
+  private static ClusterMap withSharding(Fields<ClusterMap> f) {
+    return withCertificates(f).with(f.field(ClusterMap::sharding, Sharding.LAYOUT));
+  }
+
+  private static ClusterMap withZones(Fields<ClusterMap> f) {
+    ClusterMap map = withSharding(f);
+    List<NodeRecord> nodes = new ArrayList<>();
+    for (int at = 0; at < map.nodes().size(); at++) {
+      int position = at;
+      nodes.add(map.nodes().get(at).withZone(f.text(whole -> whole.nodes().get(position).zone())));
+    }
+    return map.with(nodes, map.groups()).withLeaderZones(f.list(ClusterMap::leaderZones, NAME));
   }
 }

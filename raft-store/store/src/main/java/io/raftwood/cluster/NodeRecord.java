@@ -18,6 +18,7 @@ import io.raftwood.raft.PeerId;
  * @param standing whether it is active, draining or leaving
  * @param certificatesFrom certificates of this node that begin earlier are refused; in seconds
  *     since 1970, 0 = none is
+ * @param zone its availability zone; empty if it has none
  */
 public record NodeRecord(
     String name,
@@ -27,7 +28,8 @@ public record NodeRecord(
     int index,
     long starts,
     MemberState standing,
-    long certificatesFrom) {
+    long certificatesFrom,
+    String zone) {
   /** The incarnation of a node that has none yet. */
   public static final String NONE = "0".repeat(32);
 
@@ -40,7 +42,7 @@ public record NodeRecord(
       int index,
       long starts,
       MemberState standing) {
-    this(name, http, raft, incarnation, index, starts, standing, 0);
+    this(name, http, raft, incarnation, index, starts, standing, 0, "");
   }
 
   /** An active node. */
@@ -65,20 +67,26 @@ public record NodeRecord(
   }
 
   public NodeRecord with(MemberState changed) {
-    return new NodeRecord(name, http, raft, incarnation, index, starts, changed, certificatesFrom);
+    return new NodeRecord(
+        name, http, raft, incarnation, index, starts, changed, certificatesFrom, zone);
   }
 
   public NodeRecord withLife(String newIncarnation, int newIndex, long newStarts) {
     return new NodeRecord(
-        name, http, raft, newIncarnation, newIndex, newStarts, standing, certificatesFrom);
+        name, http, raft, newIncarnation, newIndex, newStarts, standing, certificatesFrom, zone);
   }
 
   public NodeRecord withAddresses(NodeAddress newHttp, NodeAddress newRaft) {
     return new NodeRecord(
-        name, newHttp, newRaft, incarnation, index, starts, standing, certificatesFrom);
+        name, newHttp, newRaft, incarnation, index, starts, standing, certificatesFrom, zone);
   }
 
   public NodeRecord withCertificatesFrom(long seconds) {
-    return new NodeRecord(name, http, raft, incarnation, index, starts, standing, seconds);
+    return new NodeRecord(name, http, raft, incarnation, index, starts, standing, seconds, zone);
+  }
+
+  public NodeRecord withZone(String newZone) {
+    return new NodeRecord(
+        name, http, raft, incarnation, index, starts, standing, certificatesFrom, newZone);
   }
 }

@@ -167,7 +167,9 @@ public enum Feature {
   /** Leaders report how old their victims are, so that the oldest keys of all groups go. */
   EVICTION_AGES(9),
   /** At a database's limit, a script may set expiries and rename. Goes by the cluster's level. */
-  SCRIPTS_AT_LIMITS(9);
+  SCRIPTS_AT_LIMITS(9),
+  /** The cluster map has the zones of nodes, and those in which leaders are preferred. */
+  ZONES(9);
 
   private final int level;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.CacheRosterCommand.RegisterCache;
 import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MemberStateChange;
@@ -14,6 +15,7 @@ import io.raftwood.cluster.command.MembershipCommand.ForgetNode;
 import io.raftwood.cluster.command.MembershipCommand.RegisterIncarnation;
 import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
 import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
@@ -183,6 +185,25 @@ class NodesTest {
     move("meta", "n4");
     apply(new RemoveNode("n4"));
     assertThat(meta().voters()).containsExactly("n1");
+  }
+
+  @Test
+  void zonesOutlastOtherChanges() {
+    assertThat(apply(new MembershipCommand.SetZone("n1", "a"))).isEqualTo(accepted(true));
+    assertThat(apply(new MembershipCommand.SetZone("n1", "a"))).isEqualTo(accepted(false));
+    apply(new PlacementCommand.PreferZones(List.of("a")));
+
+    join(4);
+    move("data-0", "n1", "n2", "n4");
+    apply(new RegisterIncarnation("n1", Formations.incarnation(40), 1));
+    apply(new RegisterCache("n1", Formations.incarnation(40), Formations.incarnation(41)));
+
+    assertThat(node("n1").zone()).isEqualTo("a");
+    assertThat(map().leaderZones()).containsExactly("a");
+    assertThat(
+            ClusterCommandCodec.level(
+                ClusterCommandCodec.encode(new MembershipCommand.SetZone("n1", ""))))
+        .isEqualTo(Feature.ZONES.level());
   }
 
   @Test

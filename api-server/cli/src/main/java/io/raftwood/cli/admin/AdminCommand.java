@@ -85,6 +85,7 @@ public final class AdminCommand extends CommandGroup {
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
+    status.response().zones().ifPresent(out::println);
     GrowthReport.remarks(status, calls).forEach(out::println);
     LevelCommand.remarks(status, calls).forEach(out::println);
     for (Alarm alarm : status.response().alarms()) {

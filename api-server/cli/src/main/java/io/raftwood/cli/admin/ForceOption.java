@@ -8,7 +8,7 @@ final class ForceOption {
       names = "--force",
       description =
           "Proceed even if another change of the same groups is in progress, or a group"
-              + " would shrink.")
+              + " would shrink or no longer outlast a zone.")
   private boolean force;
 
   /** The query string suffix; empty without the option. */

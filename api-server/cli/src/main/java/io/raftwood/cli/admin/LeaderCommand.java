@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code raftwood admin leader transfer|balance}. */
+/** {@code raftwood admin leader transfer|balance|zones}. */
 @Command(
     name = "leader",
     mixinStandardHelpOptions = true,
@@ -50,5 +50,22 @@ final class LeaderCommand extends CommandGroup {
   int balance(@Mixin WaitOptions wait, @Mixin AdminOptions options) {
     PlacementClient calls = new PlacementClient(streams, spec, options);
     return calls.change("/admin/leader/balance", Bytes.EMPTY, wait, calls::notLedByTheirFirst);
+  }
+
+  @Command(
+      name = "zones",
+      mixinStandardHelpOptions = true,
+      description = "Keeps leaders and Sentinel's master in the first of these zones that is up.")
+  int zones(
+      @Parameters(paramLabel = "ZONES", description = "separated by commas, or 'none'")
+          String zones,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
+    PlacementClient calls = new PlacementClient(streams, spec, options);
+    return calls.change(
+        "/admin/leader/zones?" + parameter("zones", zones),
+        Bytes.EMPTY,
+        wait,
+        calls::notLedByTheirFirst);
   }
 }

@@ -82,6 +82,9 @@ final class PlacementClient {
     for (JSONObject group : groups) {
       out().println("  " + group.getString("name") + ": " + names(group.getJSONArray("voters")));
     }
+    if (response.containsKey("warning")) {
+      out().println("warning: " + response.getString("warning"));
+    }
   }
 
   /** Polls until nothing is pending twice in a row: reports are up to half a second old. */

@@ -44,6 +44,11 @@ public record StatusReport(ClusterStatus status) {
     List<String> titles =
         new ArrayList<>(
             List.of("NODE", "VERSION", "HTTP", "RAFT", "INCARNATION", "STANDING", "DISK FREE"));
+    boolean zoned =
+        status.cluster().nodes().stream().anyMatch(node -> node.identity().zone().isPresent());
+    if (zoned) {
+      titles.add("ZONE");
+    }
     if (!certificates.isEmpty()) {
       titles.add("CERTIFICATE");
     }
@@ -60,6 +65,9 @@ public record StatusReport(ClusterStatus status) {
                   node.index(),
                   node.standing(),
                   node.vitals().map(StatusReport::free).orElse("-")));
+      if (zoned) {
+        cells.add(node.identity().zone().orElse("-"));
+      }
       if (!certificates.isEmpty()) {
         cells.add(certificates.getOrDefault(node.identity().name(), "-"));
       }

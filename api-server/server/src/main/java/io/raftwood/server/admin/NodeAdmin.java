@@ -19,6 +19,7 @@ import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.admin.TimeAdmin;
+import io.raftwood.admin.ZoneHealth;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -131,6 +132,7 @@ public final class NodeAdmin implements ClusterAdmin {
   public List<Alarm> alarms() {
     List<Alarm> all = new ArrayList<>(alarms.alarms());
     all.addAll(disks.alarms(vitals()));
+    cluster.map().map(ZoneHealth::new).ifPresent(zones -> all.addAll(zones.alarms()));
     all.addAll(time().alarms());
     all.addAll(cache().alarms());
     all.addAll(board.copies().alarms());

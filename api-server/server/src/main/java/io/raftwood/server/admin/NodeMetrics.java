@@ -29,7 +29,8 @@ public final class NodeMetrics {
           "stall",
           "test-faults",
           "time",
-          "writes");
+          "writes",
+          "zone");
 
   private NodeMetrics() {}
 

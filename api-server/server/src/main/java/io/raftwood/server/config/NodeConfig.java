@@ -19,6 +19,19 @@ public record NodeConfig(SettingValues values) {
     return values.get(NAME);
   }
 
+  public static final Setting<String> ZONE =
+      SECTION.add(
+          "node.zone",
+          SettingTypes.text(
+              "empty, or " + NameRule.NODE.text(),
+              zone -> zone.isEmpty() || NameRule.NODE.allows(zone)),
+          "",
+          "The node's availability zone. Groups are placed so that they outlast the loss of one.");
+
+  public String zone() {
+    return values.get(ZONE);
+  }
+
   public static final Setting<Path> DATA_DIR =
       SECTION.add(
           "node.data-dir",

@@ -185,7 +185,8 @@ public final class NodeMembership implements AutoCloseable {
     return replicas.find(ClusterMap.META_GROUP).map(RaftGroup::level).orElse(FeatureLevel.FIRST);
   }
 
-  private ControlLoops loops() {
+  /** The control loops, and the ports through which they reach this node. */
+  public ControlLoops loops() {
     return new ControlLoops(
         observer(), replicas, meta, runtime.transport(), System::nanoTime, wishes.control());
   }

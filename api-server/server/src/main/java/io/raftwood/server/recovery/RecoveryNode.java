@@ -141,8 +141,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                         .map(seed -> node.withAddresses(seed.http(), seed.raft()))
                         .orElse(node))
             .toList();
-    return new ClusterMap(
-        map.clusterId(), map.epoch(), nodes, map.groups(), map.cache(), map.sharding());
+    return map.with(nodes, map.groups());
   }
 
   /** The other nodes of the cluster, at the addresses where they are to be asked. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 public record HealthResponse(
     String summary,
     int mayFail,
+    Optional<String> zones,
     String cluster,
     String node,
     List<Node> nodes,

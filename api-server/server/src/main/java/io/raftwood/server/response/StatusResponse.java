@@ -14,6 +14,7 @@ public record StatusResponse(
     int newestFeatureLevel,
     Map<String, Double> moves,
     Optional<Boolean> growing,
+    Optional<String> zones,
     List<Alarm> alarms,
     List<Replica> replicas) {
   /** The cluster map. */

@@ -173,7 +173,8 @@ final class ScratchGroup implements AutoCloseable {
             new NodeRecord(LEARNER, here, new NodeAddress("learner.invalid", 1), id, 1, 1)),
         List.of(new GroupRecord(NAME, 0, InitialPlacement.SLOTS, List.of(LEADER), List.of())),
         CacheRoster.NONE,
-        SHARDING);
+        SHARDING,
+        List.of());
   }
 
   /** The records as each of the {@link #NODES} reaches them. */

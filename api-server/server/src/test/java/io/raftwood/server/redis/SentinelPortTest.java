@@ -39,7 +39,7 @@ class SentinelPortTest {
     server.http.user("anna", "p", Role.READ, Role.WRITE, Role.ADMIN);
     server.election.tick(
         hello(1, Choice.NONE),
-        new MasterElection.Cluster(Set.copyOf(NODES), NODES, false, node -> 0));
+        new MasterElection.Cluster(Set.copyOf(NODES), NODES, false, node -> 0, node -> 0));
     hear(2, new Choice(1, "n2"));
     hear(3, Choice.NONE);
     client = connect();

@@ -28,6 +28,10 @@ public sealed interface ClusterCommand
 
     R recoverCluster(MembershipCommand.RecoverCluster command);
 
+    R setZone(MembershipCommand.SetZone command);
+
+    R preferZones(PlacementCommand.PreferZones command);
+
     R putUser(UsersCommand.PutUser command);
 
     R changeUser(UsersCommand.ChangeUser command);

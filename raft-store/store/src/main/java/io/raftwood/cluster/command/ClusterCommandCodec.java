@@ -27,8 +27,10 @@ import io.raftwood.cluster.command.MembershipCommand.RecoverCluster;
 import io.raftwood.cluster.command.MembershipCommand.RegisterIncarnation;
 import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
 import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
+import io.raftwood.cluster.command.MembershipCommand.SetZone;
 import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
 import io.raftwood.cluster.command.PlacementCommand.IssueTableId;
+import io.raftwood.cluster.command.PlacementCommand.PreferZones;
 import io.raftwood.cluster.command.PlacementCommand.RedeemTableId;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ShardingCommand.RuleChecked;
@@ -56,6 +58,8 @@ public final class ClusterCommandCodec {
   private static final int CONFINE_USER = 30;
   private static final int PUT_EXTENDED_USER = 119;
   private static final int CHANGE_USER = 120;
+  private static final int SET_ZONE = 31;
+  private static final int PREFER_ZONES = 32;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -217,6 +221,14 @@ public final class ClusterCommandCodec {
                       f.list(ChangeGrowth::groups, PREFERENCE),
                       f.optional(ChangeGrowth::split, SplitStep.LAYOUT),
                       f.counter(ChangeGrowth::expectedEpoch)))
+          .add(
+              SET_ZONE,
+              SetZone.class,
+              f -> new SetZone(f.field(SetZone::name, NAME), f.text(SetZone::zone)))
+          .add(
+              PREFER_ZONES,
+              PreferZones.class,
+              f -> new PreferZones(f.list(PreferZones::zones, NAME)))
           .exhaustive()
           .inFormat(1);
 
@@ -236,6 +248,9 @@ public final class ClusterCommandCodec {
     int tag = command.length() > 1 ? command.at(1) : 0;
     if (tag == PUT_EXTENDED_USER || tag == CHANGE_USER) {
       return Feature.USER_CHANGES.level();
+    }
+    if (tag == SET_ZONE || tag == PREFER_ZONES) {
+      return Feature.ZONES.level();
     }
     if (tag >= CHANGE_SPLIT) {
       return tag == SET_PINS ? Feature.PINS.level() : Feature.SPLITS.level();

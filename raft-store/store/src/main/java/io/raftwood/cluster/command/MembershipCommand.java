@@ -136,6 +136,25 @@ public sealed interface MembershipCommand extends ClusterCommand {
   }
 
   /**
+   * Records a node's zone. Repeating it changes nothing.
+   *
+   * @param zone of the form of a node's name; empty = none
+   */
+  record SetZone(String name, String zone) implements MembershipCommand {
+    public SetZone {
+      ClusterFields.checkName(name);
+      if (!zone.isEmpty()) {
+        ClusterFields.checkName(zone);
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.setZone(this);
+    }
+  }
+
+  /**
    * Unsafe recovery: the survivors continue as a cluster with a new id. All other nodes are
    * removed, as by {@link ForgetNode}, and every group is placed on its surviving hosts. Repeating
    * it changes nothing.

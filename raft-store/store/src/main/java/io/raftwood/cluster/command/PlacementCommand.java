@@ -1,5 +1,6 @@
 package io.raftwood.cluster.command;
 
+import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.GroupPreference;
 import java.util.List;
 
@@ -28,6 +29,25 @@ public sealed interface PlacementCommand extends ClusterCommand {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.changePlacement(this);
+    }
+  }
+
+  /** Sets the zones in which leaders are preferred, the best first. It moves no leader. */
+  record PreferZones(List<String> zones) implements PlacementCommand {
+    /** Bounds the map. */
+    public static final int ZONES_MAX = 16;
+
+    public PreferZones {
+      zones = List.copyOf(zones);
+      zones.forEach(ClusterFields::checkName);
+      if (zones.size() > ZONES_MAX) {
+        throw new IllegalArgumentException("more than " + ZONES_MAX + " zones");
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.preferZones(this);
     }
   }
 

@@ -3,6 +3,7 @@ package io.raftwood.cluster.growth;
 import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ final class Balancer {
   private static final long SLOT_BYTES_MIN = 64 << 10;
 
   private final Survey survey;
+  private final ZoneRule zones;
   private final int pinned;
   private final List<Piece> pieces = new ArrayList<>();
   private final Map<String, Long> loads = new LinkedHashMap<>();
@@ -53,6 +55,7 @@ final class Balancer {
   /** Begins with {@code targets}, whose first {@code pinned} voters stay. */
   Balancer(Survey survey, List<Target> targets, int pinned) {
     this.survey = survey;
+    this.zones = new ZoneRule(survey.map());
     this.pinned = pinned;
     survey.map().nodes().stream()
         .filter(NodeRecord::takesReplicas)
@@ -73,9 +76,10 @@ final class Balancer {
     return Math.max(bytes, SLOT_BYTES_MIN * Survey.width(slots));
   }
 
-  /** Gives groups the voters that they lack, and then moves replicas. */
+  /** Gives groups the voters and the zones that they lack, and then moves replicas. */
   Balancer spread() {
     pieces.forEach(this::fill);
+    pieces.forEach(this::repair);
     for (Optional<Move> next = best(); next.isPresent(); next = best()) {
       Move move = next.get();
       transfer(move.piece(), move.from(), move.to());
@@ -89,7 +93,8 @@ final class Balancer {
   }
 
   boolean isBalanced() {
-    return peak() <= (1 + TOLERANCE) * mean();
+    return loads.keySet().stream()
+        .allMatch(node -> loads.get(node) <= (1 + TOLERANCE) * mean(node, node));
   }
 
   /** The load of the fullest node. */
@@ -111,13 +116,32 @@ final class Balancer {
         .findFirst();
   }
 
-  private double mean() {
-    return loads.values().stream().mapToLong(Long::longValue).average().orElse(0);
+  /** The rule gives each zone its part whatever its size, so two of its nodes go by its mean. */
+  private double mean(String one, String other) {
+    String zone = zones.zoneOf(one);
+    boolean within = !zone.isEmpty() && zone.equals(zones.zoneOf(other)) && zones.needsEachZone();
+    return loads.entrySet().stream()
+        .filter(node -> !within || zones.zoneOf(node.getKey()).equals(zone))
+        .mapToLong(Map.Entry::getValue)
+        .average()
+        .orElse(0);
+  }
+
+  private void repair(Piece piece) {
+    for (String from :
+        movable(piece).sorted(Comparator.<String, Long>comparing(loads::get).reversed()).toList()) {
+      int excess = zones.excess(piece.voters());
+      if (excess > 0) {
+        lightest(piece, from)
+            .filter(to -> zones.excessAfter(piece.voters(), from, to) < excess)
+            .ifPresent(to -> transfer(piece, from, to));
+      }
+    }
   }
 
   private void fill(Piece piece) {
     for (int voters = piece.voters().size(); voters < InitialPlacement.DATA_VOTERS_MAX; voters++) {
-      lightest(piece)
+      lightest(piece, "")
           .ifPresent(
               node -> {
                 piece.voters().add(node);
@@ -126,9 +150,16 @@ final class Balancer {
     }
   }
 
-  private Optional<String> lightest(Piece piece) {
+  /** Among the nodes that suit the zones best in place of {@code from}. */
+  private Optional<String> lightest(Piece piece, String from) {
+    Comparator<String> byLoad = Comparator.comparing(loads::get);
     return loads.keySet().stream()
-        .sorted(Comparator.comparing(loads::get))
+        .sorted(
+            zones.zoneOf(piece.voters().get(0)).isEmpty()
+                ? byLoad
+                : Comparator.<String>comparingInt(
+                        node -> zones.excessAfter(piece.voters(), from, node))
+                    .thenComparing(byLoad))
         .filter(node -> takes(node, piece))
         .findFirst();
   }
@@ -151,18 +182,29 @@ final class Balancer {
   }
 
   private Optional<Move> best(Function<Piece, Stream<Move>> candidates) {
-    double mean = mean();
     return pieces.stream()
         .flatMap(candidates)
-        .filter(
-            move ->
-                loads.get(move.from()) > (1 + TOLERANCE) * mean
-                    || loads.get(move.to()) < (1 - TOLERANCE) * mean)
         // Sizes are approximate: a small gain is not worth a copy, and might be undone next time.
         .filter(move -> Math.min(move.weight(), gap(move)) > move.piece().weight() / 4)
+        .filter(move -> isNeeded(move) && keepsZones(move))
         .filter(move -> takes(move.to(), move.piece()))
         .filter(move -> move.back().map(back -> takes(move.from(), back)).orElse(true))
         .max(Comparator.comparingDouble(move -> (double) move.weight() * gap(move)));
+  }
+
+  private boolean isNeeded(Move move) {
+    double mean = mean(move.from(), move.to());
+    return loads.get(move.from()) > (1 + TOLERANCE) * mean
+        || loads.get(move.to()) < (1 - TOLERANCE) * mean;
+  }
+
+  private boolean keepsZones(Move move) {
+    return keepsZones(move.piece(), move.from(), move.to())
+        && move.back().map(back -> keepsZones(back, move.to(), move.from())).orElse(true);
+  }
+
+  private boolean keepsZones(Piece piece, String from, String to) {
+    return zones.excessAfter(piece.voters(), from, to) <= zones.excess(piece.voters());
   }
 
   /** How far the receiver's load stays below the sender's former load. */
@@ -171,8 +213,12 @@ final class Balancer {
   }
 
   private Stream<Move> moves(Piece piece) {
-    return lightest(piece).stream()
-        .flatMap(to -> movable(piece).map(from -> new Move(piece, from, to, Optional.empty())));
+    return movable(piece)
+        .flatMap(
+            from ->
+                lightest(piece, from)
+                    .map(to -> new Move(piece, from, to, Optional.empty()))
+                    .stream());
   }
 
   private Stream<Move> exchanges(Piece piece) {

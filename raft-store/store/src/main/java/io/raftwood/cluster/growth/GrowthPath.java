@@ -6,6 +6,7 @@ import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.cluster.placement.ZoneRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,7 +48,7 @@ public record GrowthPath(List<GroupSplit> splits, List<Move> moves) {
     }
     List<Move> moves = new ArrayList<>();
     for (Target target : map.sharding().goal().map(GrowthGoal::targets).orElse(List.of())) {
-      addMoves(target.groupIn(divided), target.voters(), moves);
+      addMoves(new ZoneRule(map), target.groupIn(divided), target.voters(), moves);
     }
     return new GrowthPath(splits, moves);
   }
@@ -88,14 +89,17 @@ public record GrowthPath(List<GroupSplit> splits, List<Move> moves) {
   }
 
   /** A new voter stands last while it copies, so that the slot table names nodes with the data. */
-  private static void addMoves(GroupRecord group, List<String> wanted, List<Move> moves) {
+  private static void addMoves(
+      ZoneRule zones, GroupRecord group, List<String> wanted, List<Move> moves) {
     List<String> voters = new ArrayList<>(group.voters());
     for (String to : wanted) {
       if (!voters.contains(to)) {
         Optional<String> from =
             voters.size() < wanted.size()
                 ? Optional.empty()
-                : voters.stream().filter(node -> !wanted.contains(node)).findFirst();
+                : voters.stream()
+                    .filter(node -> !wanted.contains(node))
+                    .min(Comparator.comparingInt(node -> zones.excessAfter(voters, node, to)));
         from.ifPresent(voters::remove);
         voters.add(to);
         moves.add(new Move(group.name(), from, Optional.of(to), List.copyOf(voters)));

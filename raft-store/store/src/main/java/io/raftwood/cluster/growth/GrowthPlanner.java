@@ -132,7 +132,7 @@ public record GrowthPlanner(Survey survey) {
                         one.voters(),
                         List.of()))
             .toList();
-    ClusterMap grown = new ClusterMap(survey.map().clusterId(), 0, survey.map().nodes(), groups);
+    ClusterMap grown = survey.map().with(survey.map().nodes(), groups);
     PlacementPlan plan = new PlacementPlanner(grown, survey.nodes().keySet()).balanceLeaders();
     return new PlacementRules(grown).placed(plan.groups()).stream().map(Target::of).toList();
   }

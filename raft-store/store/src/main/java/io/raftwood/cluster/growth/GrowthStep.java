@@ -1,5 +1,6 @@
 package io.raftwood.cluster.growth;
 
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
@@ -11,6 +12,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.placement.PlacementPlanner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +81,19 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
         .findFirst()
         .or(() -> unfinished(survey))
         .or(() -> firsts.values().stream().findFirst())
-        .orElse(taking(ChangeGrowth.of(map, Optional.empty()), "finish"));
+        .orElseGet(() -> finishing(survey));
+  }
+
+  /** Growth has no other reason to move the cache than its zones. */
+  private static GrowthStep finishing(Survey survey) {
+    ClusterMap map = survey.map();
+    List<GroupPreference> cache =
+        new PlacementPlanner(map, survey.nodes().keySet())
+            .repairZones().groups().stream()
+                .filter(group -> CacheRoster.names(group.group()))
+                .toList();
+    return taking(
+        new ChangeGrowth(Optional.empty(), cache, Optional.empty(), map.epoch()), "finish");
   }
 
   /** Even forced growth waits until it knows which databases it can keep working. */

@@ -88,6 +88,18 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
+  public ClusterResult setZone(MembershipCommand.SetZone command) {
+    return onNode(
+        command.name(),
+        (map, node) -> new NodeDecisions(state, map, level).setZone(node, command.zone()));
+  }
+
+  @Override
+  public ClusterResult preferZones(PlacementCommand.PreferZones command) {
+    return onMap(map -> new NodeDecisions(state, map, level).preferZones(command.zones()));
+  }
+
+  @Override
   public ClusterResult changeUser(UsersCommand.ChangeUser command) {
     return users.change(command);
   }

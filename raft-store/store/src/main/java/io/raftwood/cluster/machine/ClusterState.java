@@ -47,18 +47,14 @@ final class ClusterState {
 
   /** Stores {@code map} with its epoch raised by one. */
   ClusterMap storeChanged(ClusterMap map, List<NodeRecord> nodes, List<GroupRecord> groups) {
-    ClusterMap changed =
-        new ClusterMap(
-            map.clusterId(), map.epoch() + 1, nodes, groups, map.cache(), map.sharding());
+    ClusterMap changed = map.with(nodes, groups).next();
     store(changed);
     return changed;
   }
 
   /** Stores {@code map} with another cache, its groups, and its epoch raised by one. */
   ClusterMap storeChanged(ClusterMap map, List<GroupRecord> groups, CacheRoster cache) {
-    ClusterMap changed =
-        new ClusterMap(
-            map.clusterId(), map.epoch() + 1, map.nodes(), groups, cache, map.sharding());
+    ClusterMap changed = map.with(map.nodes(), groups).with(cache).next();
     store(changed);
     return changed;
   }

@@ -19,13 +19,8 @@ record GrowthDecision(ClusterState state, ClusterMap map) {
       return new ClusterResult.InvalidPlacement(objection.get());
     }
     ClusterMap next =
-        new ClusterMap(
-            map.clusterId(),
-            map.epoch(),
-            map.nodes(),
-            rules.placed(command.groups()),
-            map.cache(),
-            map.sharding().withGoal(command.goal()));
+        map.with(map.nodes(), rules.placed(command.groups()))
+            .with(map.sharding().withGoal(command.goal()));
     ClusterResult unchanged = new ClusterResult.Accepted(map.epoch(), false);
     ClusterResult result =
         command.split().map(new SplitDecisions(state, next)::take).orElse(unchanged);

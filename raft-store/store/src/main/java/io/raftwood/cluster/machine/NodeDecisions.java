@@ -102,6 +102,20 @@ final class NodeDecisions {
         : stored(node.withCertificatesFrom(command.from()));
   }
 
+  ClusterResult setZone(NodeRecord node, String zone) {
+    return node.zone().equals(zone)
+        ? new ClusterResult.Accepted(map.epoch(), false)
+        : stored(node.withZone(zone));
+  }
+
+  ClusterResult preferZones(List<String> zones) {
+    return map.leaderZones().equals(zones)
+        ? new ClusterResult.Accepted(map.epoch(), false)
+        : new ClusterResult.Accepted(
+            state.storeChanged(map.withLeaderZones(zones), map.nodes(), map.groups()).epoch(),
+            true);
+  }
+
   private ClusterResult stored(NodeRecord changed) {
     ClusterMap next = state.storeChanged(map, replaced(changed), map.groups());
     return new ClusterResult.Accepted(next.epoch(), true);
@@ -136,14 +150,7 @@ final class NodeDecisions {
     state.bury(node, map.cache().member(node.name()));
     List<NodeRecord> nodes =
         map.nodes().stream().filter(other -> !other.name().equals(node.name())).toList();
-    ClusterMap without =
-        new ClusterMap(
-            map.clusterId(),
-            map.epoch(),
-            map.nodes(),
-            map.groups(),
-            map.cache().without(node.name()),
-            map.sharding());
+    ClusterMap without = map.with(map.cache().without(node.name()));
     ClusterMap changed =
         state.storeChanged(without, nodes, MetaVoters.kept(nodes, map.groups(), level));
     return new ClusterResult.Accepted(changed.epoch(), true);
@@ -165,9 +172,7 @@ final class NodeDecisions {
       NodeRecord marked = node.get().with(mark.standing());
       nodes = nodes.stream().map(one -> one.name().equals(marked.name()) ? marked : one).toList();
     }
-    ClusterMap marked =
-        new ClusterMap(
-            map.clusterId(), map.epoch(), nodes, map.groups(), map.cache(), map.sharding());
+    ClusterMap marked = map.with(nodes, map.groups());
     PlacementRules rules = new PlacementRules(marked, level);
     Optional<String> objection = rules.objection(command.groups());
     return objection.isPresent()

@@ -71,7 +71,8 @@ final class RecoveryDecision {
             nodes,
             MetaVoters.kept(nodes, groups),
             cache,
-            divided.sharding().withGoal(Optional.empty()));
+            divided.sharding().withGoal(Optional.empty()),
+            map.leaderZones());
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }

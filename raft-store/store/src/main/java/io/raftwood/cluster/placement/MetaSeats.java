@@ -8,6 +8,7 @@ import io.raftwood.cluster.formation.MetaVoters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  */
 public record MetaSeats(
     ClusterMap map, Set<String> live, Set<String> voting, Set<String> dataVoters) {
+  private static final int FEW = 3;
+
   /** The nodes that should vote; empty if none can. */
   public List<String> voters() {
     List<String> wanted = map.group(ClusterMap.META_GROUP).orElseThrow().voters();
@@ -43,6 +46,9 @@ public record MetaSeats(
                     Comparator.comparing((String node) -> !dataVoters.contains(node))
                         .thenComparing(node -> !wanted.contains(node)))
                 .toList());
+    if (new ZoneRule(map).canHold()) {
+      return acrossZones(voters, candidates).orElse(voters);
+    }
     // In an order that the choice does not change; those that are down go first.
     for (String voter :
         voters.stream()
@@ -60,6 +66,70 @@ public record MetaSeats(
       more = seatsToFill(voters, candidates);
     }
     return voters;
+  }
+
+  /**
+   * Five voters if they can keep the rule, and else three. Those that vote come first, so a zone's
+   * outage leaves its seats there.
+   */
+  private Optional<List<String>> acrossZones(List<String> voters, List<String> candidates) {
+    ZoneRule zones = new ZoneRule(map);
+    List<String> pool =
+        Stream.concat(
+                voters.stream().sorted(),
+                candidates.stream().filter(node -> !zones.zoneOf(node).isEmpty()))
+            .sorted(Comparator.comparingInt(node -> claim(node, voters)))
+            .toList();
+    return Optional.of(pick(zones, pool, MetaVoters.MAX))
+        .filter(
+            five ->
+                five.size() == MetaVoters.MAX && (voters.size() > FEW || live.containsAll(five)))
+        .filter(this::hasLiveMajority)
+        .or(
+            () ->
+                Optional.of(pick(zones, pool, FEW))
+                    .filter(
+                        three ->
+                            three.size() == FEW
+                                && (live.containsAll(three)
+                                    || voters.size() <= FEW
+                                        && hasLiveMajority(three)
+                                        && countLive(three) >= countLive(voters))))
+        .map(
+            chosen ->
+                Stream.concat(voters.stream().filter(chosen::contains), chosen.stream())
+                    .distinct()
+                    .toList());
+  }
+
+  /** The lowest has the best claim to a seat. */
+  private int claim(String node, List<String> voters) {
+    if (!voters.contains(node)) {
+      return dataVoters.contains(node) ? 2 : 4;
+    }
+    if (givesWay(node)) {
+      return 3;
+    }
+    return live.contains(node) ? 0 : 1;
+  }
+
+  private static List<String> pick(ZoneRule zones, List<String> pool, int seats) {
+    List<String> chosen = new ArrayList<>();
+    for (String node : pool) {
+      if (chosen.size() < seats
+          && zones.count(chosen, zones.zoneOf(node)) < ZoneRule.share(seats)) {
+        chosen.add(node);
+      }
+    }
+    return chosen;
+  }
+
+  private boolean hasLiveMajority(List<String> voters) {
+    return 2 * countLive(voters) > voters.size();
+  }
+
+  private long countLive(List<String> voters) {
+    return voters.stream().filter(live::contains).count();
   }
 
   private boolean givesWay(String voter) {
@@ -80,7 +150,7 @@ public record MetaSeats(
     if (voters.size() % 2 == 0 || allUp && votesInData(candidates, 1)) {
       return 1;
     }
-    boolean toFive = voters.size() == MetaVoters.MAX - 2 && candidates.size() >= 2;
+    boolean toFive = voters.size() == FEW && candidates.size() >= 2;
     return toFive && (allUp || votesInData(candidates, 2)) ? 2 : 0;
   }
 

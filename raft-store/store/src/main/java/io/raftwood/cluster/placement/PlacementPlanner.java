@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Plans placement changes for all groups except the meta group. Pure: it sees a map and the live
@@ -27,7 +28,10 @@ import java.util.function.Predicate;
 public final class PlacementPlanner {
   private static final Optional<MemberState> ACTIVE = Optional.of(MemberState.ACTIVE);
 
+  private static final String NOBODY = "";
+
   private final ClusterMap map;
+  private final ZoneRule zones;
   private final Liveness liveness;
   private final Set<String> live;
   private final Map<String, List<String>> wanted = new LinkedHashMap<>();
@@ -39,6 +43,7 @@ public final class PlacementPlanner {
 
   public PlacementPlanner(ClusterMap map, Liveness liveness) {
     this.map = map;
+    this.zones = new ZoneRule(map);
     this.liveness = liveness;
     this.live = liveness.nodes();
     for (GroupRecord group : map.groups()) {
@@ -57,7 +62,7 @@ public final class PlacementPlanner {
     known(node);
     for (Map.Entry<String, List<String>> group : wanted.entrySet()) {
       if (group.getValue().contains(node)) {
-        Optional<String> heir = leastLoaded(group.getKey(), other -> !other.equals(node));
+        Optional<String> heir = heir(group.getKey(), node);
         if (heir.isEmpty() && (!force || group.getValue().size() == 1)) {
           throw new PlanRefusedException(noHeir(node, group.getKey(), group.getValue().size()));
         }
@@ -100,8 +105,7 @@ public final class PlacementPlanner {
           throw new PlanRefusedException("node " + next + " has no memory for the cache");
         }
         boolean there = group.getValue().contains(next);
-        Optional<String> heir =
-            there ? leastLoaded(group.getKey(), other -> !other.equals(old)) : Optional.of(next);
+        Optional<String> heir = there ? heir(group.getKey(), old) : Optional.of(next);
         if (heir.isEmpty() && !force) {
           throw new PlanRefusedException(
               next
@@ -159,7 +163,7 @@ public final class PlacementPlanner {
     List<String> voters = wanted.get(group);
     for (String node : List.copyOf(voters)) {
       if (!live.contains(node) || !liveness.canHost(map, group, node)) {
-        replace(voters, node, leastLoaded(group, other -> true));
+        replace(voters, node, heir(group, node));
       }
     }
     if (voters.isEmpty()) {
@@ -200,8 +204,9 @@ public final class PlacementPlanner {
     return plan(List.of());
   }
 
-  /** Spreads leadership evenly: moves as few groups as that takes. */
+  /** Spreads leadership evenly over the preferred zone: moves as few groups as that takes. */
   public PlacementPlan balanceLeaders() {
+    wanted.values().forEach(voters -> voters.sort(Comparator.comparingInt(zones::leaderRank)));
     Map<String, Integer> leads = new HashMap<>();
     wanted.values().forEach(voters -> leads.merge(voters.get(0), 1, Integer::sum));
     boolean moved = true;
@@ -217,7 +222,7 @@ public final class PlacementPlanner {
     int burden = burden(first, leads);
     Optional<String> relief =
         voters.stream()
-            .filter(this::mayLead)
+            .filter(node -> mayLead(node) && zones.leaderRank(node) == zones.leaderRank(first))
             .min(Comparator.comparingInt(node -> leads.getOrDefault(node, 0)))
             .filter(node -> leads.getOrDefault(node, 0) + 1 < burden);
     relief.ifPresent(
@@ -240,6 +245,7 @@ public final class PlacementPlanner {
 
   /** Spreads replicas evenly over all active nodes, and leadership with them. */
   public PlacementPlan spread() {
+    var unused = repairZones();
     boolean moved = true;
     while (moved) {
       moved = wanted.entrySet().stream().anyMatch(this::lighten);
@@ -250,16 +256,47 @@ public final class PlacementPlanner {
   /** Whether a replica of the group goes from its most loaded node to a much less loaded one. */
   private boolean lighten(Map.Entry<String, List<String>> group) {
     List<String> voters = group.getValue();
-    String heaviest = voters.stream().max(Comparator.comparingInt(this::load)).orElseThrow();
     if (voters.size() < InitialPlacement.DATA_VOTERS_MAX) {
-      Optional<String> more = leastLoaded(group.getKey(), node -> true);
+      Optional<String> more = heir(group.getKey(), NOBODY);
       more.ifPresent(voters::add);
       return more.isPresent();
     }
-    Optional<String> lightest =
-        leastLoaded(group.getKey(), node -> load(node) + 1 < load(heaviest));
-    lightest.ifPresent(node -> voters.set(voters.indexOf(heaviest), node));
-    return lightest.isPresent();
+    int excess = zones.excess(voters);
+    return move(
+        group.getKey(),
+        (from, to) -> load(to) + 1 < load(from) && zones.excessAfter(voters, from, to) <= excess);
+  }
+
+  /** Whether the most loaded voter for which that is {@code worthwhile} has got an heir. */
+  private boolean move(String group, BiPredicate<String, String> worthwhile) {
+    List<String> voters = wanted.get(group);
+    for (String from :
+        voters.stream().sorted(Comparator.comparingInt(this::load).reversed()).toList()) {
+      Optional<String> to =
+          candidates(group)
+              .filter(node -> worthwhile.test(from, node))
+              .min(Comparator.comparingInt(this::load));
+      if (to.isPresent()) {
+        replace(voters, from, to);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Moves as few replicas as it takes to keep the {@link ZoneRule}, or to come closer to it. */
+  public PlacementPlan repairZones() {
+    wanted.forEach(
+        (group, voters) -> {
+          boolean moved = true;
+          while (moved) {
+            int excess = zones.excess(voters);
+            moved =
+                excess > 0
+                    && move(group, (from, to) -> zones.excessAfter(voters, from, to) < excess);
+          }
+        });
+    return new PlacementPlan(List.of(), changes());
   }
 
   /**
@@ -273,12 +310,13 @@ public final class PlacementPlanner {
           int size = Math.max(present.size(), voters.size());
           List<String> all = new ArrayList<>(voters);
           present.stream()
+              .sorted(Comparator.comparingInt(node -> zones.count(voters, zones.zoneOf(node))))
               .filter(node -> !all.contains(node) && all.size() < size)
               .filter(node -> map.node(node).map(NodeRecord::standing).equals(ACTIVE))
               .forEach(all::add);
           wanted.put(group, all);
           while (all.size() < size) {
-            Optional<String> more = leastLoaded(group, node -> true);
+            Optional<String> more = heir(group, NOBODY);
             if (more.isEmpty()) {
               break;
             }
@@ -288,14 +326,21 @@ public final class PlacementPlanner {
     return plan(List.of());
   }
 
-  private Optional<String> leastLoaded(String group, Predicate<String> also) {
+  /** The node with the fewest replicas, among those that suit the zones of {@code group} best. */
+  private Optional<String> heir(String group, String leaving) {
+    List<String> voters = wanted.get(group);
+    return candidates(group)
+        .min(
+            Comparator.<String>comparingInt(node -> zones.excessAfter(voters, leaving, node))
+                .thenComparingInt(this::load));
+  }
+
+  private Stream<String> candidates(String group) {
     return map.nodes().stream()
         .filter(NodeRecord::takesReplicas)
         .map(NodeRecord::name)
         .filter(node -> live.contains(node) && liveness.canHost(map, group, node))
-        .filter(node -> !wanted.get(group).contains(node))
-        .filter(also)
-        .min(Comparator.comparingInt(this::load));
+        .filter(node -> !wanted.get(group).contains(node));
   }
 
   private int load(String node) {
@@ -316,16 +361,20 @@ public final class PlacementPlanner {
   }
 
   private PlacementPlan plan(List<MemberStateChange> marks) {
-    List<GroupPreference> changed = new ArrayList<>();
-    wanted.forEach(
-        (group, voters) -> {
-          List<String> present = map.group(group).orElseThrow().voters();
-          if (!voters.equals(present)) {
-            demandQuorum(group, present, voters);
-            changed.add(new GroupPreference(group, voters));
-          }
-        });
+    List<GroupPreference> changed = changes();
+    changed.forEach(group -> demandQuorum(group.group(), present(group.group()), group.voters()));
     return new PlacementPlan(marks, changed);
+  }
+
+  private List<GroupPreference> changes() {
+    return wanted.entrySet().stream()
+        .filter(group -> !group.getValue().equals(present(group.getKey())))
+        .map(group -> new GroupPreference(group.getKey(), group.getValue()))
+        .toList();
+  }
+
+  private List<String> present(String group) {
+    return map.group(group).orElseThrow().voters();
   }
 
   /** Both the present and the coming voters must be able to agree to the change. */

@@ -68,6 +68,9 @@ public final class ClusterCommandService implements PeerService {
     if (command instanceof MembershipCommand.RecordStart start) {
       return Optional.of(start.name());
     }
+    if (command instanceof MembershipCommand.SetZone zone) {
+      return Optional.of(zone.name());
+    }
     if (command instanceof MembershipCommand.RegisterIncarnation registered) {
       return Optional.of(registered.name());
     }

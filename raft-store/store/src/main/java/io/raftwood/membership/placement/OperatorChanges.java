@@ -14,9 +14,13 @@ import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.cluster.placement.PlacementPlanner;
+import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.cluster.placement.ZoneRule;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -93,7 +97,7 @@ public final class OperatorChanges {
       Wish wish = change.dispatch(new Planning(map, force));
       return (force ? Optional.<String>empty() : busy(map, wish))
           .map(OperatorChanges::inFlight)
-          .orElseGet(() -> NodeChangeResult.made(map.epoch(), wish.groups()));
+          .orElseGet(() -> made(map.epoch(), wish));
     } catch (PlanRefusedException e) {
       return refusal(e);
     }
@@ -169,12 +173,26 @@ public final class OperatorChanges {
         .findFirst();
   }
 
+  /** Warns of a group that will not outlast a zone. */
+  private NodeChangeResult made(long epoch, Wish wish) {
+    ClusterMap map = directory.map().orElseThrow();
+    ZoneRule rule = new ZoneRule(map);
+    String warning =
+        new PlacementRules(map)
+            .placed(wish.groups()).stream()
+                .filter(group -> !group.slots().isEmpty())
+                .flatMap(group -> rule.breach(group.name(), group.voters()).stream())
+                .findFirst()
+                .orElse("");
+    return new NodeChangeResult(Verdict.MADE, warning, epoch, wish.groups());
+  }
+
   private NodeChangeResult reply(Wish wish, ClusterResult result) {
     if (result instanceof ClusterResult.Accepted accepted) {
       if (wish.handsOver()) {
         wish.groups().forEach(group -> handOver.accept(group.group()));
       }
-      return NodeChangeResult.made(accepted.epoch(), wish.groups());
+      return made(accepted.epoch(), wish);
     }
     if (result instanceof ClusterResult.InvalidPlacement invalid) {
       return NodeChangeResult.not(Verdict.REFUSED, invalid.reason());
@@ -191,7 +209,7 @@ public final class OperatorChanges {
    *
    * @param groups whose voters change
    * @param handsOver whether leadership is to go over at once
-   * @param then ends the epoch of a cache, once {@code command} has placed the next one
+   * @param then follows {@code command}; such a change waits for no other
    */
   private record Wish(
       ClusterCommand command,
@@ -215,7 +233,20 @@ public final class OperatorChanges {
 
     private Wish placed(boolean handsOver, Function<PlacementPlanner, PlacementPlan> way) {
       PlacementPlan plan = way.apply(groups.planner(map));
+      if (!force) {
+        plan.groups().forEach(this::demandZones);
+      }
       return new Wish(plan.command(map.epoch()), plan.groups(), handsOver);
+    }
+
+    private void demandZones(GroupPreference wish) {
+      ZoneRule rule = new ZoneRule(map);
+      List<String> present = map.group(wish.group()).orElseThrow().voters();
+      Optional<String> breach = rule.breach(wish.group(), wish.voters());
+      if (breach.isPresent() && rule.canHold() && rule.breach(wish.group(), present).isEmpty()) {
+        throw new PlanRefusedException(
+            "afterwards " + breach.get() + ": add a node in another zone, or use --force");
+      }
     }
 
     @Override
@@ -319,13 +350,37 @@ public final class OperatorChanges {
     }
 
     @Override
+    public Wish preferZones(NodeChange.PreferZones change) {
+      if (!Feature.ZONES.isEnabledAt(groups.level().getAsInt())) {
+        throw new PlanRefusedException("zones need feature level " + Feature.ZONES.level());
+      }
+      List<String> zones = change.zones().stream().distinct().toList();
+      if (!new ZoneRule(map).zones().containsAll(zones)
+          || zones.size() > PlacementCommand.PreferZones.ZONES_MAX) {
+        throw new PlanRefusedException(
+            "name up to "
+                + PlacementCommand.PreferZones.ZONES_MAX
+                + " of the nodes' zones: "
+                + new ZoneRule(map).zones());
+      }
+      PlacementPlan plan = groups.planner(map.withLeaderZones(zones)).balanceLeaders();
+      return new Wish(
+          plan.command(map.epoch()),
+          plan.groups(),
+          true,
+          Optional.of(new PlacementCommand.PreferZones(zones)));
+    }
+
+    @Override
     public Wish spread(NodeChange.Spread change) {
       return placed(false, PlacementPlanner::spread);
     }
 
     @Override
     public Wish table(NodeChange.Table change) {
-      return placed(false, planner -> planner.lead(change.firsts()));
+      // hustdb's tools know no zones, and cannot force a change.
+      PlacementPlan plan = groups.planner(map).lead(change.firsts());
+      return new Wish(plan.command(map.epoch()), plan.groups(), false);
     }
 
     @Override

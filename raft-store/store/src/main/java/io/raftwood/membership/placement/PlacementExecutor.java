@@ -11,7 +11,9 @@ import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.PeerId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -128,11 +130,28 @@ public final class PlacementExecutor {
   private Optional<MembershipStep> next(ClusterMap map, GroupRecord group, GroupObservation seen) {
     GroupPlacement wanted = GroupPlacement.wanted(map, group);
     Optional<MembershipStep> transfer =
-        preference.flatMap(rule -> rule.next(group.name(), wanted, seen));
+        preference.flatMap(rule -> transfer(rule, map, group, seen));
     Optional<MembershipStep> step = PlacementStep.next(wanted, seen, PROMOTION_LAG);
     Optional<CacheGroup> cache = map.cache().group(group.name());
     return (cache.isEmpty() ? step : seats.admit(map, cache.get(), seen.actual(), step))
         .or(() -> transfer);
+  }
+
+  /**
+   * While the preferred zone is down, the next one leads, whoever has won the election. That has a
+   * wait of its own, so that the first voter's goes on growing if it flaps.
+   */
+  private static Optional<MembershipStep> transfer(
+      LeaderPreference rule, ClusterMap map, GroupRecord group, GroupObservation seen) {
+    GroupPlacement wanted = GroupPlacement.wanted(map, group);
+    Optional<MembershipStep> toFirst = rule.next(group.name(), wanted, seen);
+    if (map.leaderZones().isEmpty() || wanted.voters().stream().limit(1).allMatch(seen::live)) {
+      return toFirst;
+    }
+    List<PeerId> liveFirst =
+        wanted.voters().stream().sorted(Comparator.comparing(voter -> !seen.live(voter))).toList();
+    return rule.next(
+        group.name() + " meanwhile", new GroupPlacement(liveFirst, wanted.learners()), seen);
   }
 
   private void send(NodeRecord leader, ClusterMap map, MembershipStepRequest request) {

@@ -54,11 +54,18 @@ record Disorder(World world, Operator operator) {
                 node.kill();
                 node.lost = true;
               });
-      case 7 -> strike(node, "is cut off", () -> node.side = 1);
+      case 7 -> cutOff(node);
       case 8 -> strike(node, "reports late", () -> node.late = true);
       case 9 -> switchCacheOff();
       default -> recover();
     }
+  }
+
+  private void cutOff(ModelNode node) {
+    boolean withZone = world.zoned && world.random.nextBoolean();
+    world.nodes.stream()
+        .filter(other -> other == node || withZone && other.zone.equals(node.zone))
+        .forEach(other -> strike(other, "is cut off", () -> other.side = 1));
   }
 
   private void strike(ModelNode node, String what, Runnable fault) {
@@ -124,7 +131,7 @@ record Disorder(World world, Operator operator) {
 
   private CompletableFuture<?> add() {
     return world.nodes.size() < NODES_MAX
-        ? operator.add()
+        ? operator.add(world.anyZone())
         : CompletableFuture.completedFuture(null);
   }
 

@@ -15,6 +15,7 @@ final class ModelNode {
   final String name;
   final NodeAddress http;
   final NodeAddress raft;
+  final String zone;
 
   /** Its replicas, running or not, by group. */
   final Map<String, ModelReplica> stored = new LinkedHashMap<>();
@@ -37,13 +38,17 @@ final class ModelNode {
   private final World world;
   private Optional<ModelProcess> process = Optional.empty();
 
-  ModelNode(World world, Formation.Member member) {
+  ModelNode(World world, Formation.Member member, String zone) {
+    this.zone = zone;
     this.world = world;
     name = member.name();
     http = member.http();
     raft = member.raft();
     incarnation = member.incarnation();
     memory = world.newIncarnation();
+    if (!zone.isEmpty()) {
+      world.note("%s is in zone %s", name, zone);
+    }
   }
 
   /** Its process, once that is a member. */

@@ -118,6 +118,9 @@ final class ModelProcess implements HostedReplicas {
           follow();
         });
     every(ControlLoops.TICK_MILLIS, this::registerMemory);
+    boolean founder = world.nanos() == 0;
+    every(
+        ControlLoops.TICK_MILLIS, new ZoneKeeper(loops, node.name, node.zone, () -> founder)::tick);
   }
 
   private void every(long millis, Runnable task) {

@@ -36,12 +36,14 @@ final class Operator {
                 .loops
                 .changes()
                 .make(change, force, ModelPorts.NEVER)
-                .thenApply(NodeChangeResult::message));
+                .thenApply(
+                    result ->
+                        result.verdict() == NodeChangeResult.Verdict.MADE ? "" : result.message()));
   }
 
   /** Adds a node, and starts it if the map has it, whatever the reply was. */
-  CompletableFuture<String> add() {
-    ModelNode node = new ModelNode(world, Formations.member(++lastNumber));
+  CompletableFuture<String> add(String zone) {
+    ModelNode node = new ModelNode(world, Formations.member(++lastNumber), zone);
     return send(new NodeChange.Add(node.name, node.http, node.raft), false)
         .whenComplete(
             (refusal, failure) -> {

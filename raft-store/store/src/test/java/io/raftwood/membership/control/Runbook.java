@@ -122,7 +122,17 @@ record Runbook(World world, Operator operator) {
             .mapToInt(group -> group.voters().size())
             .reduce(InitialPlacement.DATA_VOTERS_MAX, Math::max);
     while (count(MemberState.ACTIVE) < needed) {
-      succeed(operator::add);
+      succeed(() -> operator.add(world.anyZone()));
+    }
+    for (String zone : world.zoned ? World.ZONES : List.<String>of()) {
+      if (world.nodes.stream()
+          .noneMatch(
+              node ->
+                  !node.lost
+                      && node.zone.equals(zone)
+                      && standing(node.name).equals(Optional.of(MemberState.ACTIVE)))) {
+        succeed(() -> operator.add(zone));
+      }
     }
     world.network.run(CALM);
   }
@@ -199,9 +209,21 @@ record Runbook(World world, Operator operator) {
         && GroupPlacement.wanted(map, wanted)
             .sameAs(new GroupPlacement(actual.voters(), actual.learners()))
         && group.running.keySet().containsAll(actual.voters())
+        && (actual.voters().size() > InitialPlacement.DATA_VOTERS_MAX && group != world.meta()
+            || outlastsEachZone(group))
         && (wanted.slots().isEmpty()
             || !group.last().ownership().isPreparing()
                 && group.last().ownership().epoch() == map.sharding().slotEpochOf(group.name));
+  }
+
+  /** An operator can ask for more voters than the zones have nodes for. */
+  private boolean outlastsEachZone(ModelGroup group) {
+    return World.ZONES.stream()
+        .allMatch(
+            zone ->
+                group
+                    .configuration()
+                    .hasQuorum(peer -> !group.running.get(peer).node.zone.equals(zone)));
   }
 
   /** A command may fail for a moment, as during a leadership transfer. */

@@ -8,6 +8,7 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.VirtualNetwork;
 import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.peer.NodeAddress;
@@ -24,6 +25,8 @@ import java.util.function.BooleanSupplier;
 
 /** A cluster in virtual time: one seed, one run. */
 final class World {
+  static final List<String> ZONES = List.of("a", "b", "c");
+
   final Scenario scenario;
   final Random random;
   final VirtualNetwork network;
@@ -32,6 +35,7 @@ final class World {
   final ClusterMap formed;
   final boolean preferLeader;
   final Invariants invariants = new Invariants(this);
+  final boolean zoned;
   boolean cacheEnabled;
 
   /** Whether some messages and commits take nearly a second. */
@@ -50,6 +54,7 @@ final class World {
     formed = InitialPlacement.of(formation);
     preferLeader = random.nextInt(4) == 0;
     cacheEnabled = random.nextInt(5) > 0;
+    zoned = random.nextBoolean() && Feature.ZONES.isEnabledAt(scenario.level());
     note("forms on %d nodes, cache %s", formed.nodes().size(), cacheEnabled ? "on" : "off");
     for (GroupRecord group : formed.begunGroups()) {
       GroupPlacement placement = GroupPlacement.wanted(formed, group);
@@ -58,7 +63,7 @@ final class World {
     meta()
         .found(
             ClusterMachine.command(new MembershipCommand.FormCluster(formation), Optional.empty()));
-    formation.members().forEach(member -> nodes.add(new ModelNode(this, member)));
+    formation.members().forEach(member -> nodes.add(new ModelNode(this, member, anyZone())));
     nodes.forEach(ModelNode::start);
     tick();
   }
@@ -138,6 +143,10 @@ final class World {
 
   boolean connects(ModelNode one, ModelNode other) {
     return one.side == other.side;
+  }
+
+  String anyZone() {
+    return zoned ? anyOf(ZONES) : "";
   }
 
   String newIncarnation() {

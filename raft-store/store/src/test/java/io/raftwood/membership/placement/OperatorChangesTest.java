@@ -27,8 +27,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Four nodes; data-0 on the first three, led by the first. */
@@ -89,6 +91,24 @@ class OperatorChangesTest {
     assertThat(changes.plan(new NodeChange.Drain("n2"), false).verdict())
         .isEqualTo(Verdict.UNDER_WAY);
     assertThat(changes.plan(new NodeChange.Drain("n2"), true).verdict()).isEqualTo(Verdict.MADE);
+  }
+
+  @Test
+  void aChangeThatGivesAZoneTheMajorityNeedsForceButATableDoesNot() {
+    List<NodeRecord> zoned =
+        IntStream.range(0, 4)
+            .mapToObj(at -> MAP.nodes().get(at).withZone("abca".substring(at, at + 1)))
+            .toList();
+    directory.offer(MAP.with(zoned, MAP.groups()).next());
+    String breach = "zone a has 2 of the 3 voters of data-0";
+
+    assertThat(make(new NodeChange.Drain("n2")).message()).contains(breach, "--force");
+    assertThat(proposed).isEmpty();
+    assertThat(changes.make(new NodeChange.Drain("n2"), true, soon()).join().message())
+        .isEqualTo(breach);
+    assertThat(make(new NodeChange.Drain("n1")).message()).isEmpty();
+    assertThat(make(new NodeChange.Table(Map.of("data-0", List.of("n1", "n4")))).verdict())
+        .isEqualTo(Verdict.MADE);
   }
 
   @Test

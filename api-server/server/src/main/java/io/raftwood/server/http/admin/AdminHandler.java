@@ -1,9 +1,11 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.ClusterHealth;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.NodeHealth;
 import io.raftwood.admin.ReplicaReport;
+import io.raftwood.admin.ZoneHealth;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -71,6 +73,8 @@ public final class AdminHandler {
         admin.levels().newest(),
         admin.moves(),
         map.map(known -> known.sharding().isGrowing()).filter(growing -> growing),
+        map.flatMap(
+            known -> new ZoneHealth(known).summary(ClusterHealth.of(known, admin.replicas()))),
         admin.alarms(),
         admin.replicas().stream().map(report -> replica(report, down)).toList());
   }

@@ -45,6 +45,7 @@ public final class ChangeHandler {
         "leader/transfer",
         call -> new NodeChange.Lead(required(call, "group"), required(call, "node")));
     add(routes, "leader/balance", call -> new NodeChange.BalanceLeaders());
+    add(routes, "leader/zones", ChangeHandler::preferZones);
     add(routes, "groups/spread", call -> new NodeChange.Spread());
     add(routes, "groups/place", ChangeHandler::place);
     add(
@@ -52,7 +53,7 @@ public final class ChangeHandler {
         "cache/abandon",
         call ->
             new NodeChange.AbandonCache(
-                AdminParameters.number(call, "epoch", Long.MAX_VALUE), nodes(call, "lost")));
+                AdminParameters.number(call, "epoch", Long.MAX_VALUE), names(call, "lost")));
     routes.add(
         new Route(
             "/admin/table/apply",
@@ -94,11 +95,16 @@ public final class ChangeHandler {
   }
 
   private static NodeChange place(ApiExchange call) {
-    List<String> voters = nodes(call, "voters");
+    List<String> voters = names(call, "voters");
     return new NodeChange.AssignVoters(required(call, "group"), voters, false);
   }
 
-  private static List<String> nodes(ApiExchange call, String name) {
+  private static NodeChange preferZones(ApiExchange call) {
+    return new NodeChange.PreferZones(
+        required(call, "zones").equals("none") ? List.of() : names(call, "zones"));
+  }
+
+  private static List<String> names(ApiExchange call, String name) {
     String nodes = required(call, name);
     if (!nodes.matches("[A-Za-z0-9_.,-]{1,1024}")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
@@ -168,6 +174,9 @@ public final class ChangeHandler {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("epoch", response.epoch());
     fields.put("groups", response.groups().stream().map(ChangeHandler::fields).toList());
+    if (!response.message().isEmpty()) {
+      fields.put("warning", response.message());
+    }
     return AdminHandler.json(fields);
   }
 

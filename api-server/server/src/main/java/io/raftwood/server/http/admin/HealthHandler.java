@@ -4,6 +4,7 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.ClusterHealth;
 import io.raftwood.admin.GroupHealth;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.ZoneHealth;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.server.client.Outcome;
@@ -41,6 +42,7 @@ public final class HealthHandler {
         new HealthResponse(
             health.summary(),
             health.mayFail(),
+            new ZoneHealth(map).summary(health),
             map.clusterId(),
             admin.controls().node(),
             map.nodes().stream().map(node -> node(node, health)).toList(),

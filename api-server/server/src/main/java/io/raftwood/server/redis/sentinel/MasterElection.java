@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.sentinel;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.peer.PeerService;
 import io.raftwood.server.redis.sentinel.Hello.Choice;
 import io.raftwood.server.redis.sentinel.Hello.Ports;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -37,6 +39,7 @@ public final class MasterElection implements PeerService {
   private final Map<String, Heard> heard = new TreeMap<>();
   private Choice choice = Choice.NONE;
   private List<String> voters = List.of();
+  private ToIntFunction<String> zoneRank = node -> 0;
 
   /** Since when this node has heard a majority without a break. */
   private OptionalLong majoritySince = OptionalLong.empty();
@@ -51,12 +54,14 @@ public final class MasterElection implements PeerService {
    * @param voters a Sentinel that hears no majority of these may have missed a choice
    * @param decides whether this node chooses the master; at most one should
    * @param groupsLed how many data groups a node leads
+   * @param zoneRank 0 for a node in the zone that is preferred most
    */
   public record Cluster(
       Set<String> members,
       List<String> voters,
       boolean decides,
-      ToLongFunction<String> groupsLed) {}
+      ToLongFunction<String> groupsLed,
+      ToIntFunction<String> zoneRank) {}
 
   /** A node that has sent nothing for {@code silence} counts as down. */
   public MasterElection(String self, Duration silence, LongSupplier nanoClock) {
@@ -71,6 +76,7 @@ public final class MasterElection implements PeerService {
     heard.keySet().retainAll(cluster.members());
     heard.put(self, new Heard(own, now));
     voters = cluster.voters();
+    zoneRank = cluster.zoneRank();
     if (!hearsMajority() || now - tickNanos > silenceNanos / 2) {
       majoritySince = OptionalLong.empty();
     } else if (majoritySince.isEmpty()) {
@@ -107,6 +113,7 @@ public final class MasterElection implements PeerService {
 
   /**
    * 0 for a node that cannot be the master; more if it is ready, and if all Sentinels can name it.
+   * Its zone decides among equals.
    */
   private int fitness(Heard one) {
     Hello hello = one.hello();
@@ -116,7 +123,9 @@ public final class MasterElection implements PeerService {
     boolean nameable =
         Stream.of(false, true)
             .allMatch(tls -> hello.ports(tls).redis() > 0 || !hasSentinelPort(tls));
-    return 1 + (hello.state() == State.READY ? 2 : 0) + (nameable ? 1 : 0);
+    int ability = 1 + (hello.state() == State.READY ? 2 : 0) + (nameable ? 1 : 0);
+    return ability * (PlacementCommand.PreferZones.ZONES_MAX + 1)
+        - zoneRank.applyAsInt(hello.node());
   }
 
   private void adopt(Choice other) {

@@ -10,6 +10,7 @@ import { repeatedly } from './screen.js';
  * @typedef {object} Health
  * @property {string} summary
  * @property {number} mayFail
+ * @property {string} [zones] whether a zone may fail
  * @property {string} cluster
  * @property {string} node the one that answers
  * @property {HealthNode[]} nodes
@@ -19,6 +20,7 @@ import { repeatedly } from './screen.js';
  * @typedef {object} HealthNode
  * @property {string} name
  * @property {string} http
+ * @property {string} [zone]
  * @property {string} standing
  * @property {string} state
  * @property {string[]} leads
@@ -108,6 +110,7 @@ function summary(health) {
   const [kind, text] = headline(health);
   return [
     el('h1', { class: 'verdict ' + kind, 'aria-live': 'polite' }, text),
+    health.zones !== undefined && el('p', {}, health.zones),
     health.alarms.length > 0 &&
       el(
         'ul',
@@ -119,11 +122,14 @@ function summary(health) {
 
 /** @param {Health} health */
 function nodeTable(health) {
+  const zoned = health.zones !== undefined;
+  const nodes = [...health.nodes].sort((one, other) => (one.zone ?? '').localeCompare(other.zone ?? ''));
   return [
     el('h2', {}, 'Nodes'),
     table(
-      ['Node', 'State', ...health.groups.map((group) => group.name), 'Disk free', 'Version'],
-      health.nodes.map((node) => [
+      [...(zoned ? ['Zone'] : []), 'Node', 'State', ...health.groups.map((group) => group.name), 'Disk free', 'Version'],
+      nodes.map((node) => [
+        ...(zoned ? [node.zone ?? ''] : []),
         nodeLink(node, health),
         state(node),
         ...health.groups.map((group) => part(node, group)),

@@ -28,6 +28,7 @@ class MasterElectionTest {
   private final Set<String> isolated = new HashSet<>();
   private final Set<String> frozen = new HashSet<>();
   private final Set<String> plainOnly = new HashSet<>();
+  private final Set<String> farZone = new HashSet<>();
   private String leader = "n2";
   private Optional<String> sharedHost = Optional.empty();
 
@@ -68,7 +69,8 @@ class MasterElectionTest {
                     Set.copyOf(NAMES),
                     NAMES,
                     name.equals(leader),
-                    node -> node.equals(leader) ? 1 : 0));
+                    node -> node.equals(leader) ? 1 : 0,
+                    node -> farZone.contains(node) ? 1 : 0));
     for (String other : NAMES) {
       if (!other.equals(name)
           && !isolated.contains(name)
@@ -101,6 +103,17 @@ class MasterElectionTest {
     Topology encrypted = nodes.get("n1").topology(true, "").orElseThrow();
     assertThat(encrypted.master().address()).isEqualTo("n2 6380");
     assertThat(encrypted.sentinels()).extracting(Instance::port).containsOnly(26380);
+  }
+
+  @Test
+  void theMasterIsInThePreferredZoneWhileThatIsUp() {
+    farZone.addAll(List.of("n1", "n2"));
+    pass(1);
+    assertThat(masters()).containsOnly("n3");
+
+    frozen.add("n3");
+    pass(8);
+    assertThat(at("n1").orElseThrow().master().node()).isEqualTo("n2");
   }
 
   @Test
