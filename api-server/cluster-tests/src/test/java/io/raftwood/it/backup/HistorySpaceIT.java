@@ -43,14 +43,11 @@ class HistorySpaceIT {
         Cluster cluster = EmbeddedCluster.start(spec, directory)) {
       overwrite(cluster);
       awaitAlarm(cluster, "history:n1");
-      awaitHistory(cluster, true);
+      awaitHistory(cluster);
 
-      disks.fill(cluster.node(0).data(), 60 << 20);
-      awaitAlarm(cluster, "was dropped, because disk space was short");
-      disks.fill(cluster.node(0).data(), 60 << 20);
-      awaitHistory(cluster, false);
+      awaitDroppedOnAShortDisk(cluster, disks);
       disks.empty(cluster.node(0).data());
-      awaitHistory(cluster, true);
+      awaitHistory(cluster);
       assertOneReplayAtATime(cluster);
     }
   }
@@ -74,7 +71,7 @@ class HistorySpaceIT {
     try (Cluster cluster = EmbeddedCluster.start(spec.with(setting, value), directory)) {
       overwrite(cluster);
       awaitAlarm(cluster, setting);
-      awaitHistory(cluster, true);
+      awaitHistory(cluster);
       new CommandsHere(cluster).run("backup save " + directory.resolve("file") + " --at 0s").ok();
     }
   }
@@ -118,20 +115,33 @@ class HistorySpaceIT {
     Await.until("no scratch tablet", Cluster.READY_LIMIT, () -> Files.notExists(scratch));
   }
 
-  private static void awaitAlarm(Cluster cluster, String text) {
+  /** The ballast takes what history frees, or shrinking alone could end the shortage unnoticed. */
+  private static void awaitDroppedOnAShortDisk(Cluster cluster, SmallDisks disks) {
     Await.until(
-        text,
+        "history is dropped, with an alarm",
         Cluster.READY_LIMIT,
-        () -> ask(cluster, "GET", "/readyz?verbose").contains(text),
+        () -> {
+          disks.fill(cluster.node(0).data(), 60 << 20);
+          return hasAlarm(cluster, "was dropped, because disk space was short")
+              && !keepsHistory(cluster);
+        },
         cluster::logs);
   }
 
-  private static void awaitHistory(Cluster cluster, boolean kept) {
-    Await.until(
-        "history is kept: " + kept,
-        Cluster.READY_LIMIT,
-        () -> ask(cluster, "GET", "/admin/backup/history").contains("fromIndex") == kept,
-        cluster::logs);
+  private static void awaitAlarm(Cluster cluster, String text) {
+    Await.until(text, Cluster.READY_LIMIT, () -> hasAlarm(cluster, text), cluster::logs);
+  }
+
+  private static boolean hasAlarm(Cluster cluster, String text) throws IOException {
+    return ask(cluster, "GET", "/readyz?verbose").contains(text);
+  }
+
+  private static void awaitHistory(Cluster cluster) {
+    Await.until("history is kept", Cluster.READY_LIMIT, () -> keepsHistory(cluster), cluster::logs);
+  }
+
+  private static boolean keepsHistory(Cluster cluster) throws IOException {
+    return ask(cluster, "GET", "/admin/backup/history").contains("fromIndex");
   }
 
   private static String ask(Cluster cluster, String method, String target) throws IOException {
