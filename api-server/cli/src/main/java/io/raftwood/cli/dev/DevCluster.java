@@ -43,6 +43,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
   private static final Set<Setting<?>> OWNED =
       Set.of(
           NodeConfig.NAME,
+          NodeConfig.ZONE,
           NodeConfig.DATA_DIR,
           HttpConfig.HOST,
           HttpConfig.PORT,
@@ -133,21 +134,20 @@ record DevCluster(List<DevNode> nodes, int groups) {
    *
    * @param environment of the nodes' processes
    * @param flags {@code key=value}, for all nodes
-   * @param redisPorts by node name, like {@code sentinelPorts}; 0 or absent = none
+   * @param ofNodes the values of settings by node name; absent = the default
    * @throws ConfigException when a flag or variable cannot be used
    */
   void write(
       Map<String, String> environment,
       List<String> flags,
-      Map<String, Integer> redisPorts,
-      Map<String, Integer> sentinelPorts) {
+      Map<Setting<?>, Map<String, ?>> ofNodes) {
     requireUsable(flags);
     Map<String, String> visible = new HashMap<>(environment);
     visible.keySet().removeAll(ownedVariables());
     try {
       for (DevNode node : nodes) {
         Files.createDirectories(node.dir());
-        Files.writeString(node.configFile(), yaml(node, flags, redisPorts, sentinelPorts));
+        Files.writeString(node.configFile(), yaml(node, flags, ofNodes));
         ConfigLoader.load(Optional.of(node.configFile()), visible, List.of());
       }
     } catch (IOException e) {
@@ -176,9 +176,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
   /** The settings in the nodes' files that {@code flags} do not name, as {@code key=value}. */
   List<String> settingsMissingIn(List<String> flags) {
     Set<String> named = flags.stream().map(DevCluster::keyOf).collect(Collectors.toSet());
-    return ConfigLoader.load(Optional.of(nodes.get(0).configFile()), Map.of(), List.of())
-        .settings()
-        .stream()
+    return nodes.get(0).settings().settings().stream()
         .filter(one -> !one.isDefault() && !OWNED.contains(one.setting()))
         .filter(one -> !named.contains(one.setting().key()))
         .map(one -> one.setting().key() + "=" + one.text())
@@ -195,11 +193,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
         .anyMatch(node -> Files.exists(node.dataDir()) || Files.exists(node.logFile()));
   }
 
-  private String yaml(
-      DevNode node,
-      List<String> flags,
-      Map<String, Integer> redisPorts,
-      Map<String, Integer> sentinelPorts) {
+  private String yaml(DevNode node, List<String> flags, Map<Setting<?>, Map<String, ?>> ofNodes) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put(NodeConfig.NAME.key(), node.name());
     values.put(NodeConfig.DATA_DIR.key(), node.dataDir().toString());
@@ -207,12 +201,10 @@ record DevCluster(List<DevNode> nodes, int groups) {
     values.put(HttpConfig.PORT.key(), Integer.toString(node.node().http().port()));
     values.put(RaftConfig.HOST.key(), node.node().raft().host());
     values.put(RaftConfig.PORT.key(), Integer.toString(node.node().raft().port()));
-    if (redisPorts.containsKey(node.name())) {
-      values.put(RedisConfig.PORT.key(), redisPorts.get(node.name()).toString());
-    }
-    if (sentinelPorts.containsKey(node.name())) {
-      values.put(RedisConfig.SENTINEL_PORT.key(), sentinelPorts.get(node.name()).toString());
-    }
+    ofNodes.keySet().stream()
+        .filter(setting -> ofNodes.get(setting).containsKey(node.name()))
+        .sorted(Comparator.comparing(Setting::key))
+        .forEach(setting -> values.put(setting.key(), "" + ofNodes.get(setting).get(node.name())));
     values.put(
         ClusterConfig.INITIAL_NODES.key(),
         nodes.stream().map(one -> one.node().toString()).collect(Collectors.joining(",")));

@@ -7,16 +7,20 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.Pause;
+import io.raftwood.server.config.NodeConfig;
+import io.raftwood.server.config.Setting;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,6 +40,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  raftwood dev                        three nodes, HTTP 8082 8083 8084, data in ./data",
       "  raftwood dev --detach --groups 3    returns when ready; three data groups",
+      "  raftwood dev --nodes 6 --zones a,b,c",
       "  raftwood dev kill leader            SIGKILL for the leader ...",
       "  raftwood dev start                  ... and restart it",
       "  raftwood dev stop && raftwood dev --fresh",
@@ -51,9 +56,6 @@ public final class DevCommand implements Runnable {
   private static final String RUNNING_NODE = "Number of the node, or 'leader' (of data-0).";
 
   private final CliContext context;
-
-  /** Redis ports by node name, for the nodes that have one. */
-  private Map<String, Integer> redisPorts = Map.of();
 
   @Spec private CommandSpec spec;
 
@@ -78,21 +80,8 @@ public final class DevCommand implements Runnable {
       description = "Raft port of the first node; the others follow (default: 9082).")
   private Optional<Integer> raftPort = Optional.empty();
 
-  @Option(
-      names = "--redis-port",
-      paramLabel = "P",
-      description =
-          "Redis port of the first node; the others follow (default: 6379; 0 = none). A node"
-              + " whose port is in use runs without one.")
-  private Optional<Integer> redisPort = Optional.empty();
-
-  @Option(
-      names = "--sentinel-port",
-      paramLabel = "P",
-      description =
-          "Sentinel port of the first node; the others follow (default: 26379; 0 = none). A node"
-              + " whose port is in use runs without one.")
-  private Optional<Integer> sentinelPort = Optional.empty();
+  @Mixin private DevPortOptions ports = new DevPortOptions();
+  @Mixin private DevZones zones = new DevZones();
 
   @Option(names = "--fresh", description = "Delete the cluster in the directory first.")
   private boolean fresh;
@@ -261,20 +250,17 @@ public final class DevCommand implements Runnable {
               shape.httpPort(),
               shape.raftPort()));
     }
-    int firstRedisPort = DevRedisPorts.REDIS.first(redisPort, old);
-    int firstSentinelPort = DevRedisPorts.SENTINEL.first(sentinelPort, old);
+    DevPortOptions.First first = ports.first(old);
     DevCluster cluster = DevCluster.plan(dir(), wanted);
+    Map<Setting<?>, Map<String, ?>> ofNodes = new HashMap<>();
+    ofNodes.put(NodeConfig.ZONE, zones.choose(cluster, old));
     DevCluster.requireUsable(flags);
     boolean kept = old.isPresent();
     DevProcesses.requireFreePorts(cluster.nodes(), () -> otherPorts(wanted, kept));
     discarded.ifPresent(DevCluster::delete);
     old.ifPresent(this::warnOfDroppedSettings);
-    redisPorts = DevRedisPorts.REDIS.choose(cluster, firstRedisPort, claims::tryClaim, err());
-    cluster.write(
-        context.environment(),
-        flags,
-        redisPorts,
-        DevRedisPorts.besides(redisPorts, cluster, firstSentinelPort, claims::tryClaim, err()));
+    ofNodes.putAll(first.choose(cluster, claims::tryClaim, err()));
+    cluster.write(context.environment(), flags, ofNodes);
     return cluster;
   }
 
@@ -398,7 +384,8 @@ public final class DevCommand implements Runnable {
       String endpoint = all.get(i % all.size()).node().http().toString();
       out().println("  " + String.format(requests[i], endpoint));
     }
-    redisPorts.values().stream()
+    all.stream()
+        .map(node -> node.settings().config().redis().port())
         .filter(port -> port > 0)
         .min(Comparator.naturalOrder())
         .ifPresent(port -> out().println("  redis-cli -p " + port + " get greeting"));

@@ -1,7 +1,12 @@
 package io.raftwood.cli.dev;
 
+import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.InitialNode;
+import io.raftwood.server.config.LoadedConfig;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * One node of a development cluster and its files.
@@ -17,6 +22,11 @@ record DevNode(InitialNode node, Path dir) {
 
   Path configFile() {
     return dir.resolve(name() + ".yaml");
+  }
+
+  /** What its configuration file says. */
+  LoadedConfig settings() {
+    return ConfigLoader.load(Optional.of(configFile()), Map.of(), List.of());
   }
 
   Path pidFile() {

@@ -1,6 +1,5 @@
 package io.raftwood.cli.dev;
 
-import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.RedisConfig;
@@ -42,8 +41,7 @@ enum DevRedisPorts {
   private Optional<Integer> last(DevCluster cluster) {
     List<DevNode> nodes = cluster.nodes();
     for (int i = 0; i < nodes.size(); i++) {
-      LoadedConfig file =
-          ConfigLoader.load(Optional.of(nodes.get(i).configFile()), Map.of(), List.of());
+      LoadedConfig file = nodes.get(i).settings();
       int port = file.config().redis().bound(setting);
       if (port > i) {
         return Optional.of(port - i);

@@ -6,6 +6,7 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeLaunch;
+import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.warmup.RedisClients;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -74,8 +75,7 @@ final class TrainingRun implements AutoCloseable {
     cluster.write(
         Map.of(),
         List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true", "node.warm-up=0s"),
-        redisPorts,
-        Map.of());
+        Map.of(RedisConfig.PORT, redisPorts));
     NodeClient client = new NodeClient();
     ReadyWait wait = new ReadyWait(client, err, false);
     try {

@@ -9,6 +9,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
+import io.raftwood.server.config.RedisConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code dev} chooses, remembers and advises before it launches a node. */
 class DevPortsTest {
@@ -59,14 +62,14 @@ class DevPortsTest {
   @Test
   void theShapeOfAClusterThatNeverStartedBindsNobody() {
     DevCluster.plan(directory, new DevCluster.Shape(3, 1, 10_000, 10_100))
-        .write(Map.of(), List.of(), Map.of(), Map.of());
+        .write(Map.of(), List.of(), Map.of());
     assertThat(dev(taken.getLocalPort(), 10_200).err()).contains("choose others");
   }
 
   @Test
   void aClusterThatHasDataKeepsItsPorts() throws IOException {
     DevCluster.plan(directory, new DevCluster.Shape(1, 1, taken.getLocalPort(), 10_100))
-        .write(Map.of(), List.of(), Map.of(), Map.of());
+        .write(Map.of(), List.of(), Map.of());
     Files.createDirectories(directory.resolve("n1"));
     assertThat(dev(taken.getLocalPort(), 10_100).err())
         .contains("keeps its ports")
@@ -81,12 +84,12 @@ class DevPortsTest {
     cluster.write(
         Map.of(),
         List.of(),
-        DevRedisPorts.REDIS.choose(cluster, 0, DevProcesses::isFree, err),
-        Map.of());
+        Map.of(
+            RedisConfig.PORT, DevRedisPorts.REDIS.choose(cluster, 0, DevProcesses::isFree, err)));
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isZero();
-    cluster.write(Map.of(), List.of(), Map.of("n2", 12_001), Map.of());
+    cluster.write(Map.of(), List.of(), Map.of(RedisConfig.PORT, Map.of("n2", 12_001)));
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(12_000);
-    cluster.write(Map.of(), List.of(), Map.of(), Map.of());
+    cluster.write(Map.of(), List.of(), Map.of());
     assertThat(DevRedisPorts.REDIS.first(Optional.empty(), Optional.of(cluster))).isEqualTo(6379);
   }
 
@@ -121,7 +124,7 @@ class DevPortsTest {
   void aStartNamesTheSettingsThatItDrops() throws IOException {
     Path home = Files.createDirectories(directory.resolve("10000/n1")).getParent();
     DevCluster.plan(home, new DevCluster.Shape(1, 1, 10_000, 10_100))
-        .write(Map.of(), List.of("auth.enabled=true", "history.retention=1h"), Map.of(), Map.of());
+        .write(Map.of(), List.of("auth.enabled=true", "history.retention=1h"), Map.of());
     assertThat(
             DevCluster.open(home).orElseThrow().settingsMissingIn(List.of("auth.enabled =false")))
         .containsExactly("history.retention=1h");
@@ -131,22 +134,60 @@ class DevPortsTest {
     assertThat(prepare(10_000, 12_000, () -> {})).doesNotContain("warning");
   }
 
+  @Test
+  void nodesGetTheZonesInTurnAndKeepThem() throws IOException {
+    String options =
+        "--nodes 5 --http-port 10000 --raft-port 10100 --redis-port 0 --data " + directory;
+    prepare(options + " --zones a,b,c", () -> {});
+    assertThat(zones()).containsExactly("a", "b", "c", "a", "b");
+
+    Files.createDirectories(directory.resolve("n1"));
+    assertThat(prepare(options, () -> {})).doesNotContain("warning");
+    assertThat(zones()).containsExactly("a", "b", "c", "a", "b");
+    prepare(options + " --zones x,y", () -> {});
+    assertThat(zones()).containsExactly("x", "y", "x", "y", "x");
+    prepare(options + " --fresh", () -> {});
+    assertThat(zones()).containsOnly("");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--zones=", "--zones=a,,b", "--zones=a,", "--zones=a,b/c"})
+  void badZonesAreRefusedBeforeAnythingIsDeleted(String option) throws IOException {
+    DevCluster.plan(directory, new DevCluster.Shape(1, 1, 10_000, 10_100))
+        .write(Map.of(), List.of(), Map.of());
+    Path data = Files.createDirectories(directory.resolve("n1"));
+    CliRun run = CliRun.of("dev", "--fresh", "--data", directory.toString(), option);
+    assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(run.err()).contains("zone");
+    assertThat(data).exists();
+  }
+
+  private List<String> zones() {
+    return DevCluster.open(directory).orElseThrow().nodes().stream()
+        .map(node -> node.settings().config().node().zone())
+        .toList();
+  }
+
   /**
    * Runs {@code dev} until it would launch its node, then {@code meanwhile}; returns its output.
    */
   private String prepare(int http, int redis, Runnable meanwhile) {
+    return prepare(
+        "--nodes 1 --http-port %d --raft-port %d --redis-port %d --sentinel-port 12100 --data %s"
+            .formatted(http, http + 100, redis, directory.resolve("" + http)),
+        meanwhile);
+  }
+
+  private String prepare(String options, Runnable meanwhile) {
     Supplier<NodeLaunch> launch =
         () -> {
           meanwhile.run();
           throw new CommandFailedException(ExitCode.FAILED, "not launched");
         };
-    String line =
-        "dev --nodes 1 --http-port %d --raft-port %d --redis-port %d --sentinel-port 12100 --data %s"
-            .formatted(http, http + 100, redis, directory.resolve("" + http));
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
     new RaftwoodMain(new CliContext(config -> 0, launch, Map.of(), StandardStreams.ofProcess()))
-        .execute(out, out, line.split(" "));
+        .execute(out, out, ("dev " + options).split(" "));
     assertThat(output.toString()).contains("not launched");
     return output.toString();
   }
