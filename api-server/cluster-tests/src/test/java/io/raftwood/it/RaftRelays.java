@@ -19,12 +19,10 @@ import java.util.concurrent.Executors;
  * from its clients. Each node has a hosts file of its own, which leads it to relays of its own.
  */
 public final class RaftRelays implements AutoCloseable {
-  private static final int NOBODY = -1;
-
   private final List<Integer> ports;
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private int isolated = NOBODY;
+  private List<Integer> isolated = List.of();
 
   /** Listens; {@code ports} are those of {@link ProcessCluster#open}. */
   public RaftRelays(List<Integer> ports) throws IOException {
@@ -60,18 +58,21 @@ public final class RaftRelays implements AutoCloseable {
         members.toString());
   }
 
-  /** Holds back all to and from {@code node}. As when packets are lost, no connection ends. */
-  public synchronized void isolate(int node) {
-    isolated = node;
+  /**
+   * Holds back all between {@code nodes} and the others. As when packets are lost, no connection
+   * ends.
+   */
+  public synchronized void isolate(Integer... nodes) {
+    isolated = List.of(nodes);
     notifyAll();
   }
 
   public void heal() {
-    isolate(NOBODY);
+    isolate();
   }
 
   private synchronized void awaitLink(int one, int other) throws InterruptedException {
-    while (isolated == one || isolated == other) {
+    while (isolated.contains(one) != isolated.contains(other)) {
       wait();
     }
   }

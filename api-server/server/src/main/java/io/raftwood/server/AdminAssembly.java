@@ -9,6 +9,7 @@ import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.control.ZoneKeeper;
 import io.raftwood.membership.placement.GuardClient;
+import io.raftwood.membership.placement.Healer;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -19,6 +20,7 @@ import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.ChangeMetrics;
 import io.raftwood.server.admin.DivergenceAlarms;
+import io.raftwood.server.admin.HealingAudit;
 import io.raftwood.server.admin.LeaderlessGroups;
 import io.raftwood.server.admin.NodeAdmin;
 import io.raftwood.server.admin.NodeAlarms;
@@ -84,7 +86,8 @@ record AdminAssembly(
                 node.cache::expected,
                 archives::alarm),
             membership.meta(),
-            node.levels.control());
+            node.levels.control(),
+            healer());
     NodeAdmin admin =
         new NodeAdmin(self, node.cluster, node.board, node.replicas, watches, operations);
     NodeMetrics.register(admin, node.registry);
@@ -189,6 +192,18 @@ record AdminAssembly(
       zones.obstacle().ifPresent(why -> checks.add(new HealthCheck("zone", false, why)));
       return warmth.addTo(checks);
     };
+  }
+
+  private Healer healer() {
+    Healer healer =
+        node.membership
+            .loops()
+            .healer(
+                System::currentTimeMillis,
+                () -> node.levels.hasJustFounded(Feature.HEALING.level()),
+                new HealingAudit());
+    node.membership.alsoTick(healer::tick);
+    return healer;
   }
 
   private HashCheck hashCheck() {

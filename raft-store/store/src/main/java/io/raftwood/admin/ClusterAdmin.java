@@ -33,6 +33,9 @@ public interface ClusterAdmin {
   /** What this node has found that an operator must see to. Cheap: returns at once. */
   List<Alarm> alarms();
 
+  /** A sentence for each node that is down: when it is healed, or why not. Cheap. */
+  List<String> healing();
+
   /** The cluster's feature level. */
   LevelAdmin levels();
 

@@ -17,12 +17,15 @@ public record ZoneHealth(ClusterMap map) {
     }
     return Optional.of(
         health.groups().stream()
-            .filter(group -> !CacheRoster.names(group.name()))
-            .sorted(Comparator.comparing(group -> group.name().equals(ClusterMap.META_GROUP)))
-            .flatMap(group -> obstacle(rule, group).stream())
-            .findFirst()
-            .map(why -> "Not every zone may fail: " + why + ".")
-            .orElse("One zone may fail."));
+                .filter(group -> !CacheRoster.names(group.name()))
+                .sorted(Comparator.comparing(group -> group.name().equals(ClusterMap.META_GROUP)))
+                .flatMap(group -> obstacle(rule, group).stream())
+                .findFirst()
+                .map(why -> "Not every zone may fail: " + why + ".")
+                .orElse("One zone may fail.")
+            + (map.leaderZones().isEmpty()
+                ? ""
+                : " Leaders are kept in " + String.join(", else in ", map.leaderZones()) + "."));
   }
 
   private static Optional<String> obstacle(ZoneRule rule, GroupHealth group) {

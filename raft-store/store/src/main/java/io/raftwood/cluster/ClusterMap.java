@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param cache memories and epochs of the cache
  * @param sharding the slot rule and the splits
  * @param leaderZones the zones in which leaders are preferred, the best first
+ * @param healing when the replicas of a dead node are rebuilt
  */
 public record ClusterMap(
     String clusterId,
@@ -24,7 +25,8 @@ public record ClusterMap(
     List<GroupRecord> groups,
     CacheRoster cache,
     Sharding sharding,
-    List<String> leaderZones) {
+    List<String> leaderZones,
+    HealingPolicy healing) {
   public static final String META_GROUP = "meta";
 
   public ClusterMap {
@@ -40,7 +42,15 @@ public record ClusterMap(
       List<NodeRecord> nodes,
       List<GroupRecord> groups,
       CacheRoster cache) {
-    this(clusterId, epoch, nodes, groups, cache, Sharding.INITIAL, List.of());
+    this(
+        clusterId,
+        epoch,
+        nodes,
+        groups,
+        cache,
+        Sharding.INITIAL,
+        List.of(),
+        HealingPolicy.UNDECIDED);
   }
 
   /** A map without cache. */
@@ -100,27 +110,34 @@ public record ClusterMap(
 
   /** This map with another sharding, at the same epoch. */
   public ClusterMap with(Sharding changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed, leaderZones);
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed, leaderZones, healing);
   }
 
   /** This map with other nodes and groups, at the same epoch. */
   public ClusterMap with(List<NodeRecord> newNodes, List<GroupRecord> newGroups) {
-    return new ClusterMap(clusterId, epoch, newNodes, newGroups, cache, sharding, leaderZones);
+    return new ClusterMap(
+        clusterId, epoch, newNodes, newGroups, cache, sharding, leaderZones, healing);
   }
 
   /** This map with another cache, at the same epoch. */
   public ClusterMap with(CacheRoster changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, changed, sharding, leaderZones);
+    return new ClusterMap(clusterId, epoch, nodes, groups, changed, sharding, leaderZones, healing);
   }
 
   /** This map with other preferred zones, at the same epoch. */
   public ClusterMap withLeaderZones(List<String> zones) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, zones);
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, zones, healing);
+  }
+
+  /** This map with another policy for healing, at the same epoch. */
+  public ClusterMap with(HealingPolicy changed) {
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, leaderZones, changed);
   }
 
   /** This map at the next epoch. */
   public ClusterMap next() {
-    return new ClusterMap(clusterId, epoch + 1, nodes, groups, cache, sharding, leaderZones);
+    return new ClusterMap(
+        clusterId, epoch + 1, nodes, groups, cache, sharding, leaderZones, healing);
   }
 
   /** This map with its pending split done at {@code revision}, at the same epoch. */

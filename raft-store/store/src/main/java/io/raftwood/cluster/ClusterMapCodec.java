@@ -20,8 +20,8 @@ import java.util.Optional;
  * docs/internals/formats}). Equal maps have equal bytes.
  *
  * <p>The second format adds from when on each node's certificates count, the third the sharding,
- * and the fourth the zones. A map that needs none of these has the first one, which builds of the
- * first feature levels read, too.
+ * and the fourth zones and healing. A map that needs none of these has the first one, which builds
+ * of the first feature levels read, too.
  */
 public final class ClusterMapCodec {
   private static final Layout<NodeRecord> NODE =
@@ -82,6 +82,7 @@ public final class ClusterMapCodec {
               ClusterMap.class,
               map ->
                   !map.leaderZones().isEmpty()
+                      || !map.healing().equals(HealingPolicy.UNDECIDED)
                       || map.nodes().stream().anyMatch(node -> !node.zone().isEmpty()),
               ClusterMapCodec::withZones)
           .add(
@@ -134,6 +135,8 @@ public final class ClusterMapCodec {
       int position = at;
       nodes.add(map.nodes().get(at).withZone(f.text(whole -> whole.nodes().get(position).zone())));
     }
-    return map.with(nodes, map.groups()).withLeaderZones(f.list(ClusterMap::leaderZones, NAME));
+    return map.with(nodes, map.groups())
+        .withLeaderZones(f.list(ClusterMap::leaderZones, NAME))
+        .with(f.field(ClusterMap::healing, HealingPolicy.LAYOUT));
   }
 }

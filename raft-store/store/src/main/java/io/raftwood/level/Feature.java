@@ -168,6 +168,8 @@ public enum Feature {
   EVICTION_AGES(9),
   /** At a database's limit, a script may set expiries and rename. Goes by the cluster's level. */
   SCRIPTS_AT_LIMITS(9),
+  /** The replicas of a dead node can be rebuilt without an operator. */
+  HEALING(9),
   /** The cluster map has the zones of nodes, and those in which leaders are preferred. */
   ZONES(9);
 

@@ -32,6 +32,8 @@ public enum PeerMessageKind {
   WARMING(17),
   /** The sender's disk is slow, or has stalled. */
   SLOW_DISK(40),
+  /** Whether the receiver has lately had a report from a node that seems dead. */
+  HEARD(41),
   /** The progress of the sender's snapshot transfers, and those it retains no log for. */
   COPY_REPORT(24),
   /** The sizes of the receiver's replicas, and its atomic requests across some cuts. */

@@ -207,6 +207,34 @@ class NodesTest {
   }
 
   @Test
+  void aFoundersDefaultForHealingReplacesNoDecision() {
+    assertThat(apply(new PlacementCommand.SetHealing(0, false))).isEqualTo(accepted(true));
+
+    assertThat(apply(new PlacementCommand.SetHealing(60_000, true))).isEqualTo(accepted(false));
+    assertThat(map().healing().isOn()).isFalse();
+  }
+
+  @Test
+  void aHealingOvertakesNoPauseAndIsForgottenWhenTheNodeIsBack() {
+    join(4);
+    var moves = List.of(new GroupPreference("data-0", List.of("n1", "n2", "n4")));
+    long planned = map().epoch();
+    apply(new PlacementCommand.PauseHealing(Long.MAX_VALUE));
+
+    assertThat(apply(new PlacementCommand.Heal("n3", moves, planned, 7)))
+        .isInstanceOf(ClusterResult.EpochMismatch.class);
+    assertThat(apply(new PlacementCommand.Heal("n3", moves, map().epoch(), 7)))
+        .isEqualTo(accepted(true));
+    assertThat(map().group("data-0").orElseThrow().voters()).containsExactly("n1", "n2", "n4");
+    assertThat(node("n3").standing()).isEqualTo(MemberState.ACTIVE);
+    assertThat(map().healing().healed()).containsExactly(new HealingPolicy.Healed("n3", 7));
+
+    apply(new PlacementCommand.EndHealing("n3"));
+    assertThat(map().healing().healed()).isEmpty();
+    assertThat(map().healing().pausedUntilMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
   void whateverHappensMetaIsOnEveryNodeThatStays() {
     Random random = new Random(6);
     int next = 4;

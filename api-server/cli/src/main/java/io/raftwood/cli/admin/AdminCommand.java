@@ -42,6 +42,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new GroupsCommand(streams))
         .addSubcommand(new GrowCommand())
         .addSubcommand(new LeaderCommand(streams))
+        .addSubcommand(new HealingCommand())
         .addSubcommand(new TableCommand(streams))
         .addSubcommand(new SnapshotCommand(streams))
         .addSubcommand(new LevelCommand())
@@ -86,6 +87,7 @@ public final class AdminCommand extends CommandGroup {
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
     status.response().zones().ifPresent(out::println);
+    status.response().healing().ifPresent(out::println);
     GrowthReport.remarks(status, calls).forEach(out::println);
     LevelCommand.remarks(status, calls).forEach(out::println);
     for (Alarm alarm : status.response().alarms()) {

@@ -21,7 +21,14 @@ class AdminResponsesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"/health", "/admin/status", "/admin/nodes", "/admin/groups", "/admin/growth"})
+      strings = {
+        "/health",
+        "/admin/status",
+        "/admin/nodes",
+        "/admin/groups",
+        "/admin/growth",
+        "/admin/healing"
+      })
   void respondsAsDeclared(String path) throws IOException {
     OpenApiDocument api = new OpenApiDocument(JSON.parseObject(get("/openapi.json")));
 

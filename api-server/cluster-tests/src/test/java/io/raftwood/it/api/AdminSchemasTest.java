@@ -8,6 +8,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.json.Inline;
 import io.raftwood.server.response.GroupResponse;
 import io.raftwood.server.response.GrowthResponse;
+import io.raftwood.server.response.HealingResponse;
 import io.raftwood.server.response.HealthResponse;
 import io.raftwood.server.response.NodeResponse;
 import io.raftwood.server.response.StatusResponse;
@@ -46,6 +47,7 @@ class AdminSchemasTest {
   void theSchemasMatchTheRecords() {
     compare("status", StatusResponse.class, api.response("/admin/status"));
     compare("health", HealthResponse.class, api.response("/health"));
+    compare("healing", HealingResponse.class, api.response("/admin/healing"));
     compare("nodes", NodeResponse.class, api.at(api.response("/admin/nodes"), "items"));
     compare("groups", GroupResponse.class, api.at(api.response("/admin/groups"), "items"));
     for (String path : List.of("growth", "grow", "plan/grow", "grow/cancel", "split")) {

@@ -31,6 +31,7 @@ import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.Healer;
 import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
@@ -63,6 +64,7 @@ public final class NodeAdmin implements ClusterAdmin {
   private final LevelAdmin levels;
   private final GroupObserver groups;
   private final Operations operations;
+  private final Healer healer;
 
   public NodeAdmin(
       String self,
@@ -78,6 +80,7 @@ public final class NodeAdmin implements ClusterAdmin {
     this.disks = watches.disks();
     this.levels = watches.levels();
     this.meta = watches.meta();
+    this.healer = watches.healer();
     this.self = self;
     this.cluster = cluster;
     this.board = board;
@@ -118,6 +121,7 @@ public final class NodeAdmin implements ClusterAdmin {
    * @param disks alarms for low disk space and for nodes that are down
    * @param meta access to the meta group
    * @param levels the cluster's feature level
+   * @param healer rebuilds the replicas of dead nodes
    */
   public record Watches(
       HashCheck hashes,
@@ -126,13 +130,15 @@ public final class NodeAdmin implements ClusterAdmin {
       DivergenceAlarms alarms,
       NodeAlarms disks,
       MetaGroupAccess meta,
-      LevelAdmin levels) {}
+      LevelAdmin levels,
+      Healer healer) {}
 
   @Override
   public List<Alarm> alarms() {
     List<Alarm> all = new ArrayList<>(alarms.alarms());
     all.addAll(disks.alarms(vitals()));
     cluster.map().map(ZoneHealth::new).ifPresent(zones -> all.addAll(zones.alarms()));
+    all.addAll(healer.alarms());
     all.addAll(time().alarms());
     all.addAll(cache().alarms());
     all.addAll(board.copies().alarms());
@@ -141,6 +147,11 @@ public final class NodeAdmin implements ClusterAdmin {
       all.add(new Alarm("test-faults", "defective on purpose: " + TestFault.activeNames()));
     }
     return all;
+  }
+
+  @Override
+  public List<String> healing() {
+    return cluster.map().map(healer::remarks).orElse(List.of());
   }
 
   @Override
@@ -233,6 +244,9 @@ public final class NodeAdmin implements ClusterAdmin {
     List<HealthCheck> checks = new ArrayList<>(readiness.get());
     if (cluster.isRuleExpected()) {
       checks.add(new HealthCheck("hash-tags", false, "waiting to learn whether they are on"));
+    }
+    if (healer.awaitsDefault()) {
+      checks.add(new HealthCheck("healing", false, "the new cluster is about to turn it on"));
     }
     if (levels.beginning()) {
       checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));

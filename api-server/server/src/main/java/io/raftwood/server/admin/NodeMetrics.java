@@ -25,6 +25,7 @@ public final class NodeMetrics {
           "divergence",
           "down",
           "exception",
+          "healing",
           "history",
           "stall",
           "test-faults",

@@ -41,6 +41,12 @@ public final class AuditLog {
     this.afterPeriod = afterPeriod;
   }
 
+  /** Logs what the cluster does by itself, which has no client and comes in no floods. */
+  public static void addOwn(String action, String details, String outcome) {
+    LoggerFactory.getLogger(AuditLog.class)
+        .info("action={}{} outcome={}", action, details, outcome);
+  }
+
   /** Logs or counts {@code event}. */
   public synchronized void add(AuditEvent event) {
     if (changes.isEmpty() && refusals.isEmpty()) {

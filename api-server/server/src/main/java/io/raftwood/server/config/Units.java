@@ -89,7 +89,7 @@ public final class Units {
   }
 
   /** In the largest unit that divides {@code duration}; what is below a millisecond is cut off. */
-  static String formatDuration(Duration duration) {
+  public static String formatDuration(Duration duration) {
     long millis = duration.toMillis();
     int unit = 0;
     for (int i = 1; i < TIME_UNITS.length && millis != 0; i++) {

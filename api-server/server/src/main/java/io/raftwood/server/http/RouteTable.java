@@ -17,6 +17,7 @@ import io.raftwood.server.http.admin.DatabasesHandler;
 import io.raftwood.server.http.admin.GrowthHandler;
 import io.raftwood.server.http.admin.GuardHandler;
 import io.raftwood.server.http.admin.HashTagsHandler;
+import io.raftwood.server.http.admin.HealingHandler;
 import io.raftwood.server.http.admin.HealthHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
 import io.raftwood.server.http.admin.LevelHandler;
@@ -142,6 +143,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new HashTagsHandler(admin).routes(),
         new DatabasesHandler(admin).routes(),
         new GuardHandler(admin).routes(),
+        new HealingHandler(admin).routes(),
         new TimeHandler(admin.time()).routes(),
         new CacheResetHandler(admin.cache()).routes(),
         new PlacementHandler(admin).routes(),

@@ -39,6 +39,7 @@ import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.membership.placement.PeerChangeRequests;
 import io.raftwood.membership.placement.ReplicaRetirement;
 import io.raftwood.membership.placement.Surveyor;
+import io.raftwood.membership.placement.Testimony;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.ReportSender;
 import io.raftwood.membership.report.ReportService;
@@ -213,6 +214,7 @@ public final class NodeMembership implements AutoCloseable {
             newcomers::tooOld));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
     runtime.serve(PeerMessageKind.SLOW_DISK, board.disks());
+    runtime.serve(PeerMessageKind.HEARD, Testimony.service(board));
     runtime.serve(PeerMessageKind.COPY_REPORT, board.copies());
     runtime.serve(
         PeerMessageKind.CLUSTER_COMMAND,

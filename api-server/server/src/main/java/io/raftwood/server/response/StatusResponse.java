@@ -15,6 +15,7 @@ public record StatusResponse(
     Map<String, Double> moves,
     Optional<Boolean> growing,
     Optional<String> zones,
+    Optional<String> healing,
     List<Alarm> alarms,
     List<Replica> replicas) {
   /** The cluster map. */

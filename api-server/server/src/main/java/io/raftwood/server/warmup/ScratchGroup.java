@@ -166,15 +166,14 @@ final class ScratchGroup implements AutoCloseable {
   private ClusterMap map() {
     NodeAddress here = runtime.address();
     return new ClusterMap(
-        id,
-        1,
-        List.of(
-            new NodeRecord(LEADER, here, here, id, 0, 1),
-            new NodeRecord(LEARNER, here, new NodeAddress("learner.invalid", 1), id, 1, 1)),
-        List.of(new GroupRecord(NAME, 0, InitialPlacement.SLOTS, List.of(LEADER), List.of())),
-        CacheRoster.NONE,
-        SHARDING,
-        List.of());
+            id,
+            1,
+            List.of(
+                new NodeRecord(LEADER, here, here, id, 0, 1),
+                new NodeRecord(LEARNER, here, new NodeAddress("learner.invalid", 1), id, 1, 1)),
+            List.of(new GroupRecord(NAME, 0, InitialPlacement.SLOTS, List.of(LEADER), List.of())),
+            CacheRoster.NONE)
+        .with(SHARDING);
   }
 
   /** The records as each of the {@link #NODES} reaches them. */

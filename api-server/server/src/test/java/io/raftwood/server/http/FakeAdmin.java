@@ -19,6 +19,7 @@ import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.admin.TimeAdmin;
+import io.raftwood.admin.TimeAdmin.GroupTime;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -31,6 +32,7 @@ import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.pubsub.SubscriptionCommand.Count;
 import io.raftwood.top.ClusterTop;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +166,11 @@ final class FakeAdmin implements ClusterAdmin {
   @Override
   public Map<String, Double> moves() {
     return Map.of("data-0", 0.425);
+  }
+
+  @Override
+  public List<String> healing() {
+    return List.of();
   }
 
   @Override

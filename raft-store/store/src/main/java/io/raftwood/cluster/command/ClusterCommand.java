@@ -32,6 +32,14 @@ public sealed interface ClusterCommand
 
     R preferZones(PlacementCommand.PreferZones command);
 
+    R setHealing(PlacementCommand.SetHealing command);
+
+    R pauseHealing(PlacementCommand.PauseHealing command);
+
+    R heal(PlacementCommand.Heal command);
+
+    R endHealing(PlacementCommand.EndHealing command);
+
     R putUser(UsersCommand.PutUser command);
 
     R changeUser(UsersCommand.ChangeUser command);

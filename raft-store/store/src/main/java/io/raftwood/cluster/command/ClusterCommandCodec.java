@@ -29,9 +29,13 @@ import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
 import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
 import io.raftwood.cluster.command.MembershipCommand.SetZone;
 import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
+import io.raftwood.cluster.command.PlacementCommand.EndHealing;
+import io.raftwood.cluster.command.PlacementCommand.Heal;
 import io.raftwood.cluster.command.PlacementCommand.IssueTableId;
+import io.raftwood.cluster.command.PlacementCommand.PauseHealing;
 import io.raftwood.cluster.command.PlacementCommand.PreferZones;
 import io.raftwood.cluster.command.PlacementCommand.RedeemTableId;
+import io.raftwood.cluster.command.PlacementCommand.SetHealing;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ShardingCommand.RuleChecked;
 import io.raftwood.cluster.command.ShardingCommand.SetRule;
@@ -60,6 +64,10 @@ public final class ClusterCommandCodec {
   private static final int CHANGE_USER = 120;
   private static final int SET_ZONE = 31;
   private static final int PREFER_ZONES = 32;
+  private static final int SET_HEALING = 33;
+  private static final int PAUSE_HEALING = 34;
+  private static final int HEAL = 35;
+  private static final int END_HEALING = 36;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -229,6 +237,24 @@ public final class ClusterCommandCodec {
               PREFER_ZONES,
               PreferZones.class,
               f -> new PreferZones(f.list(PreferZones::zones, NAME)))
+          .add(
+              SET_HEALING,
+              SetHealing.class,
+              f -> new SetHealing(f.counter(SetHealing::delayMillis), f.flag(SetHealing::initial)))
+          .add(
+              PAUSE_HEALING,
+              PauseHealing.class,
+              f -> new PauseHealing(f.varint(PauseHealing::untilMillis, 0, Long.MAX_VALUE)))
+          .add(
+              HEAL,
+              Heal.class,
+              f ->
+                  new Heal(
+                      f.field(Heal::node, NAME),
+                      f.list(Heal::groups, PREFERENCE),
+                      f.counter(Heal::expectedEpoch),
+                      f.varint(Heal::millis, 0, Long.MAX_VALUE)))
+          .add(END_HEALING, EndHealing.class, f -> new EndHealing(f.field(EndHealing::node, NAME)))
           .exhaustive()
           .inFormat(1);
 
@@ -246,19 +272,15 @@ public final class ClusterCommandCodec {
   /** The feature level from which on {@code command} may be in a log. */
   public static int level(Bytes command) {
     int tag = command.length() > 1 ? command.at(1) : 0;
-    if (tag == PUT_EXTENDED_USER || tag == CHANGE_USER) {
-      return Feature.USER_CHANGES.level();
-    }
-    if (tag == SET_ZONE || tag == PREFER_ZONES) {
-      return Feature.ZONES.level();
-    }
-    if (tag >= CHANGE_SPLIT) {
-      return tag == SET_PINS ? Feature.PINS.level() : Feature.SPLITS.level();
-    }
-    if (tag == PUT_CONFINED_USER || tag == CONFINE_USER) {
-      return Feature.CONFINED_USERS.level();
-    }
-    return tag == REVOKE_CERTIFICATES ? Feature.CERTIFICATE_REVOCATION.level() : FeatureLevel.FIRST;
+    return switch (tag) {
+      case REVOKE_CERTIFICATES -> Feature.CERTIFICATE_REVOCATION.level();
+      case PUT_CONFINED_USER, CONFINE_USER -> Feature.CONFINED_USERS.level();
+      case SET_PINS -> Feature.PINS.level();
+      case PUT_EXTENDED_USER, CHANGE_USER -> Feature.USER_CHANGES.level();
+      case SET_ZONE, PREFER_ZONES -> Feature.ZONES.level();
+      case SET_HEALING, PAUSE_HEALING, HEAL, END_HEALING -> Feature.HEALING.level();
+      default -> tag >= CHANGE_SPLIT ? Feature.SPLITS.level() : FeatureLevel.FIRST;
+    };
   }
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {

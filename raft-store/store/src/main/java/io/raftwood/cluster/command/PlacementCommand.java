@@ -2,6 +2,7 @@ package io.raftwood.cluster.command;
 
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.HealingPolicy;
 import java.util.List;
 
 /** A command that changes where replicas should be. */
@@ -48,6 +49,57 @@ public sealed interface PlacementCommand extends ClusterCommand {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.preferZones(this);
+    }
+  }
+
+  /**
+   * Turns healing on or off.
+   *
+   * @param delayMillis see {@link HealingPolicy}
+   * @param initial whether it is a founder's default, which replaces no decision
+   */
+  record SetHealing(long delayMillis, boolean initial) implements PlacementCommand {
+    public SetHealing {
+      if (!HealingPolicy.isDelay(delayMillis)) {
+        throw new IllegalArgumentException("a delay of " + delayMillis + " ms");
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.setHealing(this);
+    }
+  }
+
+  /** Replaces the end of the pause of healing, in milliseconds since 1970. */
+  record PauseHealing(long untilMillis) implements PlacementCommand {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.pauseHealing(this);
+    }
+  }
+
+  /**
+   * Like {@link ChangePlacement}, and notes that {@code node} was healed at {@code millis} since
+   * 1970. The epoch keeps it from overtaking a pause, or the node's start.
+   */
+  record Heal(String node, List<GroupPreference> groups, long expectedEpoch, long millis)
+      implements PlacementCommand {
+    public Heal {
+      groups = List.copyOf(groups);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.heal(this);
+    }
+  }
+
+  /** Forgets that {@code node} was healed: it is back. */
+  record EndHealing(String node) implements PlacementCommand {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.endHealing(this);
     }
   }
 

@@ -89,7 +89,7 @@ public record NodeUsage(
   }
 
   /** Whether it can take copies of that size. Compaction writes a second set of their files. */
-  boolean canReceive(long bytes) {
+  public boolean canReceive(long bytes) {
     return space == DiskSpace.AMPLE && freeBytes / 2 >= bytes;
   }
 }

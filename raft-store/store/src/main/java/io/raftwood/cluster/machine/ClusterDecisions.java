@@ -1,6 +1,7 @@
 package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -14,6 +15,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Applies cluster commands to the map. Apply thread only; deterministic. */
 final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
@@ -96,7 +98,33 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
 
   @Override
   public ClusterResult preferZones(PlacementCommand.PreferZones command) {
-    return onMap(map -> new NodeDecisions(state, map, level).preferZones(command.zones()));
+    return onMap(
+        map -> new NodeDecisions(state, map, level).become(map.withLeaderZones(command.zones())));
+  }
+
+  @Override
+  public ClusterResult setHealing(PlacementCommand.SetHealing command) {
+    return onHealing(
+        policy ->
+            command.initial() && policy.decided()
+                ? policy
+                : policy.withDelay(command.delayMillis()));
+  }
+
+  @Override
+  public ClusterResult pauseHealing(PlacementCommand.PauseHealing command) {
+    return onHealing(policy -> policy.pausedUntil(command.untilMillis()));
+  }
+
+  @Override
+  public ClusterResult heal(PlacementCommand.Heal command) {
+    return onNode(
+        command.node(), (map, node) -> new NodeDecisions(state, map, level).heal(command));
+  }
+
+  @Override
+  public ClusterResult endHealing(PlacementCommand.EndHealing command) {
+    return onHealing(policy -> policy.without(command.node()));
   }
 
   @Override
@@ -163,6 +191,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   @Override
   public ClusterResult changeSplit(ShardingCommand.ChangeSplit command) {
     return onMap(map -> new SplitDecisions(state, map).take(command.step()));
+  }
+
+  private ClusterResult onHealing(UnaryOperator<HealingPolicy> change) {
+    return onMap(
+        map -> new NodeDecisions(state, map, level).become(map.with(change.apply(map.healing()))));
   }
 
   private ClusterResult onMap(Function<ClusterMap, ClusterResult> decision) {

@@ -2,6 +2,7 @@ package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterResult;
@@ -108,12 +109,31 @@ final class NodeDecisions {
         : stored(node.withZone(zone));
   }
 
-  ClusterResult preferZones(List<String> zones) {
-    return map.leaderZones().equals(zones)
+  /** Stores {@code next} if it differs from the map. */
+  ClusterResult become(ClusterMap next) {
+    return next.equals(map)
         ? new ClusterResult.Accepted(map.epoch(), false)
         : new ClusterResult.Accepted(
-            state.storeChanged(map.withLeaderZones(zones), map.nodes(), map.groups()).epoch(),
-            true);
+            state.storeChanged(next, next.nodes(), next.groups()).epoch(), true);
+  }
+
+  ClusterResult heal(PlacementCommand.Heal command) {
+    if (command.expectedEpoch() != map.epoch()) {
+      return new ClusterResult.EpochMismatch(map.epoch());
+    }
+    PlacementRules rules = new PlacementRules(map, level);
+    HealingPolicy noted =
+        map.healing().after(new HealingPolicy.Healed(command.node(), command.millis()));
+    return rules
+        .objection(command.groups())
+        .map(NodeDecisions::refused)
+        .orElseGet(
+            () ->
+                become(
+                    map.with(
+                            map.nodes(),
+                            MetaVoters.kept(map.nodes(), rules.placed(command.groups()), level))
+                        .with(noted)));
   }
 
   private ClusterResult stored(NodeRecord changed) {
@@ -150,7 +170,8 @@ final class NodeDecisions {
     state.bury(node, map.cache().member(node.name()));
     List<NodeRecord> nodes =
         map.nodes().stream().filter(other -> !other.name().equals(node.name())).toList();
-    ClusterMap without = map.with(map.cache().without(node.name()));
+    ClusterMap without =
+        map.with(map.cache().without(node.name())).with(map.healing().without(node.name()));
     ClusterMap changed =
         state.storeChanged(without, nodes, MetaVoters.kept(nodes, map.groups(), level));
     return new ClusterResult.Accepted(changed.epoch(), true);

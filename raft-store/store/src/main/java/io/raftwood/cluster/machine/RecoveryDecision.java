@@ -72,7 +72,8 @@ final class RecoveryDecision {
             MetaVoters.kept(nodes, groups),
             cache,
             divided.sharding().withGoal(Optional.empty()),
-            map.leaderZones());
+            map.leaderZones(),
+            map.healing());
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }

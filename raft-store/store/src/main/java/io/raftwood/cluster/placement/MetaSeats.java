@@ -46,8 +46,9 @@ public record MetaSeats(
                     Comparator.comparing((String node) -> !dataVoters.contains(node))
                         .thenComparing(node -> !wanted.contains(node)))
                 .toList());
-    if (new ZoneRule(map).canHold()) {
-      return acrossZones(voters, candidates).orElse(voters);
+    ZoneRule zones = new ZoneRule(map);
+    if (zones.canHold()) {
+      return acrossZones(zones, voters, candidates).orElse(voters);
     }
     // In an order that the choice does not change; those that are down go first.
     for (String voter :
@@ -55,9 +56,12 @@ public record MetaSeats(
             .sorted(
                 Comparator.<String, Boolean>comparing(live::contains).thenComparing(name -> name))
             .toList()) {
-      if (givesWay(voter) && votesInData(candidates, 1)) {
+      if (givesWay(voter) && votesInData(candidates, 1)
+          || isHealed(voter) && !candidates.isEmpty()) {
         voters.remove(voter);
         voters.add(candidates.remove(0));
+      } else if (isHealed(voter) && voters.size() > FEW) {
+        voters.remove(voter);
       }
     }
     for (int more = seatsToFill(voters, candidates); more > 0; ) {
@@ -72,34 +76,35 @@ public record MetaSeats(
    * Five voters if they can keep the rule, and else three. Those that vote come first, so a zone's
    * outage leaves its seats there.
    */
-  private Optional<List<String>> acrossZones(List<String> voters, List<String> candidates) {
-    ZoneRule zones = new ZoneRule(map);
+  private Optional<List<String>> acrossZones(
+      ZoneRule zones, List<String> voters, List<String> candidates) {
     List<String> pool =
         Stream.concat(
                 voters.stream().sorted(),
                 candidates.stream().filter(node -> !zones.zoneOf(node).isEmpty()))
             .sorted(Comparator.comparingInt(node -> claim(node, voters)))
             .toList();
-    return Optional.of(pick(zones, pool, MetaVoters.MAX))
-        .filter(
-            five ->
-                five.size() == MetaVoters.MAX && (voters.size() > FEW || live.containsAll(five)))
-        .filter(this::hasLiveMajority)
-        .or(
-            () ->
-                Optional.of(pick(zones, pool, FEW))
-                    .filter(
-                        three ->
-                            three.size() == FEW
-                                && (live.containsAll(three)
-                                    || voters.size() <= FEW
-                                        && hasLiveMajority(three)
-                                        && countLive(three) >= countLive(voters))))
+    return choose(zones, voters, pool.stream().filter(node -> !isHealed(node)).toList())
+        .filter(chosen -> countLive(chosen) >= countLive(voters))
+        .or(() -> choose(zones, voters, pool))
         .map(
             chosen ->
                 Stream.concat(voters.stream().filter(chosen::contains), chosen.stream())
                     .distinct()
                     .toList());
+  }
+
+  private Optional<List<String>> choose(ZoneRule zones, List<String> voters, List<String> pool) {
+    List<String> five = pick(zones, pool, MetaVoters.MAX);
+    boolean mayBeFive = voters.size() > FEW ? hasLiveMajority(five) : live.containsAll(five);
+    if (five.size() == MetaVoters.MAX && mayBeFive) {
+      return Optional.of(five);
+    }
+    List<String> three = pick(zones, pool, FEW);
+    boolean isNoWorse =
+        voters.size() <= FEW && hasLiveMajority(three) && countLive(three) >= countLive(voters);
+    return Optional.of(three)
+        .filter(chosen -> chosen.size() == FEW && (live.containsAll(chosen) || isNoWorse));
   }
 
   /** The lowest has the best claim to a seat. */
@@ -134,8 +139,17 @@ public record MetaSeats(
 
   private boolean givesWay(String voter) {
     return map.node(voter).orElseThrow().standing() == MemberState.DRAINING
-        || !live.contains(voter)
-            && map.dataGroups().stream().map(GroupRecord::voters).noneMatch(v -> v.contains(voter));
+        || isDownWithoutData(voter);
+  }
+
+  /** Nobody waits for such a node: any other that is up may have its seat. */
+  private boolean isHealed(String voter) {
+    return isDownWithoutData(voter) && map.healing().lastOf(voter).isPresent();
+  }
+
+  private boolean isDownWithoutData(String voter) {
+    return !live.contains(voter)
+        && map.dataGroups().stream().map(GroupRecord::voters).noneMatch(v -> v.contains(voter));
   }
 
   /**

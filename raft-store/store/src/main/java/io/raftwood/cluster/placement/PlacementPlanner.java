@@ -172,6 +172,38 @@ public final class PlacementPlanner {
     return new PlacementPlan(List.of(), List.of(new GroupPreference(group, voters)));
   }
 
+  /**
+   * Gives the replicas of {@code dead} to other nodes, of its zone if it has one. A group stays as
+   * it is if there is none, or if it could not agree to the change.
+   *
+   * @param fits whether a node has disk space for all of these groups
+   */
+  public PlacementPlan heal(String dead, BiPredicate<String, List<String>> fits) {
+    String zone = zones.zoneOf(dead);
+    wanted.forEach(
+        (group, voters) -> {
+          if (voters.contains(dead)
+              && (liveness.committing().contains(group) || liveness.dormant().contains(group))) {
+            candidates(group)
+                .filter(node -> zone.isEmpty() || zone.equals(zones.zoneOf(node)))
+                .filter(node -> fits.test(node, received(node, group)))
+                .min(bestHeirFirst(voters, dead))
+                .ifPresent(heir -> replace(voters, dead, Optional.of(heir)));
+          }
+        });
+    return new PlacementPlan(List.of(), changes());
+  }
+
+  /** The groups that {@code node} gets by this plan, if it also gets {@code next}. */
+  private List<String> received(String node, String next) {
+    return wanted.keySet().stream()
+        .filter(
+            group ->
+                group.equals(next)
+                    || wanted.get(group).contains(node) && !present(group).contains(node))
+        .toList();
+  }
+
   /** Lets {@code node} have replicas again. */
   public PlacementPlan undrain(String node) {
     if (known(node).standing() == MemberState.LEAVING) {
@@ -326,13 +358,14 @@ public final class PlacementPlanner {
     return plan(List.of());
   }
 
-  /** The node with the fewest replicas, among those that suit the zones of {@code group} best. */
   private Optional<String> heir(String group, String leaving) {
-    List<String> voters = wanted.get(group);
-    return candidates(group)
-        .min(
-            Comparator.<String>comparingInt(node -> zones.excessAfter(voters, leaving, node))
-                .thenComparingInt(this::load));
+    return candidates(group).min(bestHeirFirst(wanted.get(group), leaving));
+  }
+
+  /** The node with the fewest replicas, among those that suit the zones of {@code voters} best. */
+  private Comparator<String> bestHeirFirst(List<String> voters, String leaving) {
+    return Comparator.<String>comparingInt(node -> zones.excessAfter(voters, leaving, node))
+        .thenComparingInt(this::load);
   }
 
   private Stream<String> candidates(String group) {

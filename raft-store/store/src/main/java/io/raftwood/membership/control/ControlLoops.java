@@ -4,6 +4,7 @@ import io.raftwood.membership.cache.CacheEpochs;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.Healer;
 import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.membership.placement.LeaderPreference;
 import io.raftwood.membership.placement.LeadershipRequests;
@@ -14,6 +15,7 @@ import io.raftwood.peer.PeerTransport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -93,5 +95,15 @@ public record ControlLoops(
         meta::catchUp,
         meta::propose,
         new LeadershipRequests(groups.directory(), groups, transport));
+  }
+
+  /** The loop that heals, which its caller starts; see {@link Healer.Surroundings}. */
+  public Healer healer(LongSupplier wallClock, BooleanSupplier hasJustFounded, Healer.Audit audit) {
+    return new Healer(
+        groups,
+        replicas,
+        meta,
+        transport,
+        new Healer.Surroundings(nanoClock, wallClock, hasJustFounded, audit));
   }
 }

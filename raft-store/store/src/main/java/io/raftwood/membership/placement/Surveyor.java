@@ -5,6 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
@@ -68,23 +69,37 @@ public record Surveyor(
         stored && !(cuts.isEmpty() && map.sharding().rule().pins().isEmpty())
             ? censuses.take()
             : CompletableFuture.completedFuture(new Census(map, List.of(), List.of()));
-    Bytes request = CUTS.encode(stored ? List.of() : cuts);
-    Map<String, NodeUsage> nodes = new ConcurrentHashMap<>();
-    CompletableFuture<?>[] calls =
-        map.nodes().stream()
-            .filter(node -> asked.contains(node.name()))
-            .map(
-                node ->
-                    transport
-                        .call(node.raft(), PeerMessageKind.USAGE, request, TIMEOUT)
-                        .thenAccept(
-                            reply -> nodes.put(node.name(), NodeUsage.LAYOUT.decode(reply))))
-            .toArray(CompletableFuture<?>[]::new);
-    // A node that fails to respond is missing from the survey.
-    return CompletableFuture.allOf(calls)
-        .exceptionally(failure -> null)
-        .thenCompose(done -> census)
-        .thenCombineAsync(seen, (sizes, known) -> observed(map, nodes, known, sizes), executor);
+    List<NodeRecord> nodes =
+        map.nodes().stream().filter(node -> asked.contains(node.name())).toList();
+    return usages(transport, nodes, stored ? List.of() : cuts)
+        .thenCompose(
+            usages ->
+                census.thenCombineAsync(
+                    seen, (sizes, known) -> observed(map, usages, known, sizes), executor));
+  }
+
+  static CompletableFuture<Map<String, NodeUsage>> usages(
+      PeerTransport transport, List<NodeRecord> nodes, List<Integer> cuts) {
+    return ask(transport, nodes, PeerMessageKind.USAGE, CUTS.encode(cuts), NodeUsage.LAYOUT);
+  }
+
+  /** The replies of {@code nodes}, by name; a node that fails to reply is missing. */
+  static <T> CompletableFuture<Map<String, T>> ask(
+      PeerTransport transport,
+      List<NodeRecord> nodes,
+      PeerMessageKind kind,
+      Bytes request,
+      Layout<T> reply) {
+    Map<String, T> replies = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            nodes.stream()
+                .map(
+                    node ->
+                        transport
+                            .call(node.raft(), kind, request, TIMEOUT)
+                            .thenAccept(bytes -> replies.put(node.name(), reply.decode(bytes))))
+                .toArray(CompletableFuture<?>[]::new))
+        .handle((done, failure) -> replies);
   }
 
   /** Whether the feature level lets the meta group store the split guard. */

@@ -77,11 +77,18 @@ public final class SlowDisks implements PeerService {
    * waited}.
    */
   public boolean isSounder(String node, Duration waited) {
-    return Optional.ofNullable(nodes.get(node))
-        .filter(this::isRecent)
-        .map(Heard::report)
+    return reportOf(node)
         .map(report -> report.stalledMillis == 0 && report.latencyMillis < waited.toMillis() / 2)
         .orElse(true);
+  }
+
+  /** Whether {@code node} says that its disk has stalled. */
+  public boolean hasStalled(String node) {
+    return reportOf(node).filter(report -> report.stalledMillis > 0).isPresent();
+  }
+
+  private Optional<Report> reportOf(String node) {
+    return Optional.ofNullable(nodes.get(node)).filter(this::isRecent).map(Heard::report);
   }
 
   /** An alarm for each stalled disk. */

@@ -27,7 +27,11 @@ class ControlSimTest {
       Operator operator = new Operator(world);
       try {
         new Disorder(world, operator).run();
-        boolean repaired = new Runbook(world, operator).repair();
+        Runbook runbook = new Runbook(world, operator);
+        boolean repaired = runbook.repair();
+        if (repaired && world.healing) {
+          new Unattended(world, runbook).run();
+        }
         return new Run(scenario, repaired, world.invariants.breach(), world.steps());
       } catch (AssertionError | RuntimeException e) {
         String failure =

@@ -1,6 +1,7 @@
 package io.raftwood.membership.control;
 
 import io.raftwood.admin.NodeChange;
+import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
@@ -18,6 +19,9 @@ record Disorder(World world, Operator operator) {
   /** Disturbs the cluster, and then ends all faults but the losses. */
   void run() {
     world.network.run(Duration.ofSeconds(4));
+    if (world.healing) {
+      var unused = operator.healAfter(HealingPolicy.DELAY_MIN);
+    }
     world.slow = world.random.nextBoolean();
     world.network.setLoss(world.slow ? 0.03 : 0);
     for (int steps = 4 + world.random.nextInt(STEPS_MAX); steps > 0; steps--) {
@@ -111,7 +115,7 @@ record Disorder(World world, Operator operator) {
     String other = world.anyOf(world.nodes).name;
     String group = world.anyOf(world.map().dataGroups()).name();
     var unused =
-        switch (world.random.nextInt(14)) {
+        switch (world.random.nextInt(world.healing ? 15 : 14)) {
           case 0, 1, 2 -> add();
           case 3, 4 -> operator.send(new NodeChange.Drain(node), force);
           case 5 -> operator.send(new NodeChange.Replace(node, other), force);
@@ -119,6 +123,7 @@ record Disorder(World world, Operator operator) {
           case 8 -> operator.send(new NodeChange.Undrain(node), false);
           case 9 -> operator.send(new NodeChange.Spread(), force);
           case 10 -> operator.send(new NodeChange.AssignVoters(group, someNodes(), false), force);
+          case 14 -> operator.pauseHealing(Duration.ofSeconds(world.random.nextInt(10)));
           case 11 ->
               operator.pin(
                   1 + world.random.nextInt(4), world.random.nextInt(InitialPlacement.SLOTS));

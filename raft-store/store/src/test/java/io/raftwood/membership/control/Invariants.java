@@ -1,10 +1,15 @@
 package io.raftwood.membership.control;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.cluster.placement.ZoneRule;
+import io.raftwood.membership.placement.Healer;
 import io.raftwood.membership.placement.MembershipStep;
 import io.raftwood.membership.placement.MembershipStepRequest;
 import io.raftwood.membership.report.StatusBoard;
@@ -17,12 +22,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** What must hold at every moment. A breach is kept, since a future would swallow an error. */
-final class Invariants {
+final class Invariants implements Healer.Audit {
   private final World world;
   private Optional<String> breach = Optional.empty();
+
+  int healings;
+  String lastReason = "";
 
   Invariants(World world) {
     this.world = world;
@@ -111,6 +120,51 @@ final class Invariants {
             || ModelGroup.isMajority(
                 change.voters(), peer -> live.contains(peer) && !spare.contains(peer)),
         () -> step.get() + ", and would depend on a node without data");
+  }
+
+  /** Judges a healing by the map and the reports that its {@code planner} has. */
+  void checkHealing(ModelProcess planner, PlacementCommand.Heal heal) {
+    ClusterMap map = planner.directory.map().orElseThrow();
+    StatusBoard board = planner.groups.board();
+    Predicate<String> live = node -> board.report(node, StatusBoard.FRESH).isPresent();
+    HealingPolicy policy = map.healing();
+    require(
+        policy.isOn()
+            && !policy.isPausedAt(world.millis())
+            && !map.sharding().isGrowing()
+            && board.silence(heal.node()).toMillis() >= policy.delayMillis(),
+        () -> heal.node() + " is healed too early");
+    for (GroupRecord group : map.dataGroups()) {
+      require(
+          group.voters().stream().allMatch(live.or(heal.node()::equals)),
+          () -> heal.node() + " is healed while another voter of " + group.name() + " is silent");
+    }
+    ZoneRule zones = new ZoneRule(map);
+    for (GroupPreference move : heal.groups()) {
+      List<String> before = map.group(move.group()).orElseThrow().voters();
+      List<String> heirs = move.voters().stream().filter(node -> !before.contains(node)).toList();
+      require(
+          heirs.size() == 1
+              && move.voters().size() == before.size()
+              && move.voters().stream().filter(live).count() > before.stream().filter(live).count(),
+          () -> "healing takes " + move.group() + " from " + before + " to " + move.voters());
+      String zone = zones.zoneOf(heal.node());
+      require(
+          zone.isEmpty() || zones.count(heirs, zone) == 1,
+          () -> "healing takes " + move.group() + " out of zone " + zone);
+    }
+  }
+
+  @Override
+  public void healed(String node, List<GroupPreference> moves, boolean certain) {
+    healings++;
+    world.note("  %s is healed", node);
+  }
+
+  @Override
+  public void held(String node, String reason) {
+    lastReason = reason;
+    world.note("  %s is not healed: %s", node, reason);
   }
 
   void checkRetirement(ModelReplica replica) {

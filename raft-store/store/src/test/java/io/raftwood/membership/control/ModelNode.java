@@ -32,6 +32,14 @@ final class ModelNode {
   /** Whether its reports take seconds. */
   boolean late;
 
+  /** Nodes that it cannot reach, nor they it, whatever their side. */
+  final Set<ModelNode> unreachable = new HashSet<>();
+
+  String version = "old";
+
+  /** Whether its disk has no space for another replica. */
+  boolean full;
+
   /** Whether it will never run again. */
   boolean lost;
 

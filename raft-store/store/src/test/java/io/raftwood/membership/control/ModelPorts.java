@@ -5,6 +5,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
@@ -18,6 +19,7 @@ import io.raftwood.membership.placement.MembershipStep;
 import io.raftwood.membership.placement.MembershipStepRequest;
 import io.raftwood.membership.placement.MembershipSteps;
 import io.raftwood.membership.placement.Surveyor;
+import io.raftwood.membership.placement.Testimony;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -53,6 +55,7 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
         node.raft,
         PeerMessageKind.MEMBERSHIP_STEP,
         new MembershipSteps(() -> Optional.of(world.formed.clusterId()), process::hosted));
+    network.listen(node.raft, PeerMessageKind.HEARD, Testimony.service(process.groups.board()));
     network.listen(node.raft, PeerMessageKind.USAGE, Surveyor.service(cuts -> process.usage()));
     network.listen(
         node.raft,
@@ -114,6 +117,9 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
 
   @Override
   public CompletableFuture<ClusterResult> propose(ClusterCommand command, Deadline deadline) {
+    if (command instanceof PlacementCommand.Heal heal) {
+      world.invariants.checkHealing(process, heal);
+    }
     CompletableFuture<ClusterResult> result = new CompletableFuture<>();
     propose(ClusterMachine.command(command, Optional.empty()), result, ATTEMPTS);
     return result;

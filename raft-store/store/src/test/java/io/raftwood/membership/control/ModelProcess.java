@@ -1,5 +1,6 @@
 package io.raftwood.membership.control;
 
+import io.raftwood.admin.NodeStats;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -121,6 +122,9 @@ final class ModelProcess implements HostedReplicas {
     boolean founder = world.nanos() == 0;
     every(
         ControlLoops.TICK_MILLIS, new ZoneKeeper(loops, node.name, node.zone, () -> founder)::tick);
+    every(
+        ControlLoops.TICK_MILLIS,
+        loops.healer(world::millis, () -> founder, world.invariants)::tick);
   }
 
   private void every(long millis, Runnable task) {
@@ -256,7 +260,8 @@ final class ModelProcess implements HostedReplicas {
             node.name,
             node.incarnation,
             directory.epoch(),
-            running.values().stream().map(ModelReplica::status).toList());
+            running.values().stream().map(ModelReplica::status).toList(),
+            new NodeStats(node.version, 0, 0, DiskSpace.AMPLE));
     groups.board().accept(report);
     for (ModelNode other : world.nodes) {
       if (other != node && world.connects(node, other) && directory.node(other.name).isPresent()) {
@@ -274,7 +279,7 @@ final class ModelProcess implements HostedReplicas {
   NodeUsage usage() {
     return new NodeUsage(
         1L << 40,
-        DiskSpace.AMPLE,
+        node.full ? DiskSpace.SHORT : DiskSpace.AMPLE,
         directory.map().orElseThrow().dataGroups().stream()
             .map(group -> running.get(group.name()))
             .filter(Objects::nonNull)

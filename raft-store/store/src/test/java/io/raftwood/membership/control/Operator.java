@@ -2,11 +2,14 @@ package io.raftwood.membership.control;
 
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
+import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.placement.GrowthRequests;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -70,13 +73,24 @@ final class Operator {
   }
 
   CompletableFuture<String> pin(int database, int slot) {
+    return propose(new ShardingCommand.SetPins(Map.of(database, slot), Set.of()));
+  }
+
+  CompletableFuture<String> healAfter(Duration delay) {
+    return propose(new PlacementCommand.SetHealing(delay.toMillis(), false));
+  }
+
+  CompletableFuture<String> pauseHealing(Duration pause) {
+    return propose(new PlacementCommand.PauseHealing(world.millis() + pause.toMillis()));
+  }
+
+  private CompletableFuture<String> propose(ClusterCommand command) {
     return noted(
-        "pin database " + database + " to slot " + slot,
+        command.toString(),
         () ->
             endpoint()
                 .ports
-                .propose(
-                    new ShardingCommand.SetPins(Map.of(database, slot), Set.of()), ModelPorts.NEVER)
+                .propose(command, ModelPorts.NEVER)
                 .thenApply(
                     result ->
                         result instanceof ClusterResult.InvalidPlacement refused

@@ -189,7 +189,7 @@ record Runbook(World world, Operator operator) {
   }
 
   /** By the model's truth, not by reports. */
-  private boolean isHealthy() {
+  boolean isHealthy() {
     ClusterMap map = world.map();
     if (map.sharding().ruleChange().isInProgress()
         || world.cacheEnabled && map.cache().groups().get(0).epoch() == 0) {
@@ -227,7 +227,7 @@ record Runbook(World world, Operator operator) {
   }
 
   /** A command may fail for a moment, as during a leadership transfer. */
-  private void succeed(Supplier<CompletableFuture<String>> command) {
+  void succeed(Supplier<CompletableFuture<String>> command) {
     String refusal = result(command.get());
     for (int attempt = 1; attempt < ATTEMPTS && !refusal.isEmpty(); attempt++) {
       world.network.run(CALM);
@@ -243,7 +243,7 @@ record Runbook(World world, Operator operator) {
     return command.join();
   }
 
-  private void await(String what, BooleanSupplier condition) {
+  void await(String what, BooleanSupplier condition) {
     if (!world.await(PATIENCE, condition)) {
       throw new AssertionError("dead end: waits for " + what);
     }

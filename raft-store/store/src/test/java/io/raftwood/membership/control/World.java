@@ -36,6 +36,10 @@ final class World {
   final boolean preferLeader;
   final Invariants invariants = new Invariants(this);
   final boolean zoned;
+
+  /** Whether the operator sets a delay for healing that faults outlast. */
+  final boolean healing;
+
   boolean cacheEnabled;
 
   /** Whether some messages and commits take nearly a second. */
@@ -55,6 +59,7 @@ final class World {
     preferLeader = random.nextInt(4) == 0;
     cacheEnabled = random.nextInt(5) > 0;
     zoned = random.nextBoolean() && Feature.ZONES.isEnabledAt(scenario.level());
+    healing = random.nextBoolean() && Feature.HEALING.isEnabledAt(scenario.level());
     note("forms on %d nodes, cache %s", formed.nodes().size(), cacheEnabled ? "on" : "off");
     for (GroupRecord group : formed.begunGroups()) {
       GroupPlacement placement = GroupPlacement.wanted(formed, group);
@@ -142,7 +147,9 @@ final class World {
   }
 
   boolean connects(ModelNode one, ModelNode other) {
-    return one.side == other.side;
+    return one.side == other.side
+        && !one.unreachable.contains(other)
+        && !other.unreachable.contains(one);
   }
 
   String anyZone() {
@@ -155,6 +162,11 @@ final class World {
 
   long nanos() {
     return network.nanos();
+  }
+
+  /** The wall clock. */
+  long millis() {
+    return nanos() / 1_000_000;
   }
 
   /** Runs {@code action} after the time that a message takes. */
@@ -180,11 +192,7 @@ final class World {
   }
 
   void note(String format, Object... arguments) {
-    steps
-        .append(nanos() / 1_000_000)
-        .append(" ms: ")
-        .append(format.formatted(arguments))
-        .append('\n');
+    steps.append(millis()).append(" ms: ").append(format.formatted(arguments)).append('\n');
   }
 
   /** All that has happened, a line for each step. */

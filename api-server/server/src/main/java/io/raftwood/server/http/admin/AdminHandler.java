@@ -75,6 +75,7 @@ public final class AdminHandler {
         map.map(known -> known.sharding().isGrowing()).filter(growing -> growing),
         map.flatMap(
             known -> new ZoneHealth(known).summary(ClusterHealth.of(known, admin.replicas()))),
+        Optional.of(String.join(" ", admin.healing())).filter(text -> !text.isEmpty()),
         admin.alarms(),
         admin.replicas().stream().map(report -> replica(report, down)).toList());
   }
