@@ -59,6 +59,11 @@
         tasks_from: compatible.yml
       when: raftwood_unpacked
 
+    - name: Pause healing
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: pause-healing.yml
+
     - name: Count the groups that each node leads
       ansible.builtin.set_fact:
         raftwood_leads: >-
@@ -132,6 +137,11 @@
   become: true
   gather_facts: false
   tasks:
+    - name: Resume healing
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: resume-healing.yml
+
     - name: Raise the feature level
       ansible.builtin.include_role:
         name: raftwood

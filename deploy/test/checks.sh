@@ -28,7 +28,10 @@ deploy() {
   say "on the wire: $(<"$work/wire.json")"
   [[ $secure = no || $code = 0 ]] || fail "something was not encrypted"
   [[ $secure = no ]] || no_stranger
+  [[ -n $previous ]] || { await 30 "a zone may fail" a_zone_may_fail && say "one zone may fail"; }
 }
+
+a_zone_may_fail() { [[ $(call n1 /health) = *'"zones":"One zone may fail."'* ]]; }
 
 # Whoever has neither a certificate nor a password gets nothing from any port.
 no_stranger() {
@@ -87,6 +90,10 @@ check_upgrade() {
   end_load || fail "the load saw failures"
   all_equal
   on n1 readlink /opt/raftwood/current
+  if [[ -z $previous ]]; then
+    [[ $(on_each 'journalctl -u raftwood -o cat') = *'action=admin/healing/pause '* ]] || fail "healing was not paused"
+    [[ $(call n1 /admin/healing) = '{"delayMillis":1800000,"remarks":[]}' ]] || fail "healing was not resumed"
+  fi
   deployed=$other
   must_play rolling-upgrade
   say "a second run passed over all nodes"

@@ -16,6 +16,12 @@ fail() {
   exit 1
 }
 address() { echo "198.18.0.${1#n}"; }
+# A host's variables, each as NAME$2VALUE. An older build knows no zones.
+host_variables() {
+  local zones=(c a b)
+  echo "ansible_host$2$(address "$1")"
+  [[ -n $previous ]] || echo "raftwood_zone$2${zones[${1#n} % 3]}"
+}
 in_lab() { nsenter --net="/run/netns/$namespace" "$@"; }
 on() { in_lab ssh -F "$work/ssh_config" "$@"; }
 
@@ -129,13 +135,13 @@ write_inventory() {
   if [[ $format = ini ]]; then
     {
       echo '[raftwood]'
-      for host in "${hosts[@]}"; do echo "$host ansible_host=$(address "$host")"; done
+      for host in "${hosts[@]}"; do echo "$host $(host_variables "$host" = | paste -sd ' ')"; done
       printf '%s\n' '[raftwood:vars]' "${variables[@]}" "${extra[@]}"
     } >"$work/inventory/hosts"
   else
     {
       printf 'raftwood:\n  hosts:\n'
-      for host in "${hosts[@]}"; do printf '    %s: {ansible_host: %s}\n' "$host" "$(address "$host")"; done
+      for host in "${hosts[@]}"; do echo "    $host: {$(host_variables "$host" ': ' | paste -sd ,)}"; done
       printf '  vars:\n'
       printf '    %s\n' "${variables[@]/=/: }"
     } >"$work/inventory/hosts.yml"

@@ -5,6 +5,8 @@ raftwood:
   hosts:
     n1:
       ansible_host: db1.example
+      # With hosts in three availability zones, give each its own: docs/operations/zones.md.
+      # raftwood_zone: eu-west-1a
     n2:
       ansible_host: db2.example
     n3:

@@ -54,9 +54,16 @@ antiAffinity:
   # false lets nodes share a host, for trying.
   required: true
   topologyKey: kubernetes.io/hostname
+# Nodes learn their zone from the label topology.kubernetes.io/zone, and prefer to spread over the zones.
+# Needs an image after 1.2.0.
+zones:
+  enabled: true
+  # Before Kubernetes 1.35 only hosts have that label. An image with sh and kubectl then reads it, with a ClusterRole
+  # that may get nodes. Needs serviceAccount.create or serviceAccount.name.
+  kubectlImage: ""
 # Of the nodes; jobs get only its nodeAffinity. A podAntiAffinity here replaces the one above.
 affinity: {}
-# An entry without a labelSelector selects the nodes.
+# An entry without a labelSelector selects the nodes. One for the label of zones replaces the preference above.
 topologySpreadConstraints: []
 priorityClassName: ""
 nodeSelector: {}
@@ -72,7 +79,7 @@ extraVolumeMounts: []
 # Standard "restricted", with 900 as runAsUser, runAsGroup and fsGroup.
 podSecurityContext: {}
 securityContext: {}
-# It needs no rights, and its token is not mounted.
+# It needs no rights but those of zones.kubectlImage, and the server does not get its token.
 serviceAccount:
   create: false
   # Empty = with create the name of the other objects, otherwise the namespace's default.

@@ -55,6 +55,11 @@ app.kubernetes.io/component: node
 {{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.][1-9]" }}true{{ end }}
 {{- end }}
 
+{{/* The same for release 1.3. */}}
+{{- define "raftwood.since13" -}}
+{{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.]([3-9]|[1-9][0-9])" }}true{{ end }}
+{{- end }}
+
 {{/* Empty without a user for applications. Who brings the admin's Secret may be unable to keep a generated one. */}}
 {{- define "raftwood.appSecret" -}}
 {{- if and (.Values.auth.app).user (include "raftwood.since11" .) }}

@@ -2,6 +2,7 @@
 {{- $scheme := include "raftwood.scheme" . }}
 {{- $port := include "raftwood.httpPort" . }}
 {{- $host := printf "$(RAFTWOOD_NODE_NAME).%s" (include "raftwood.domain" .) }}
+{{- $zone := include "raftwood.zoneSource" . }}
 {{- $selector := dict "matchLabels" (include "raftwood.selector" . | fromYaml) -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -39,17 +40,25 @@ spec:
           preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ $term }}}]
           {{- end }}
         {{- end }}
-      {{- with .Values.topologySpreadConstraints }}
+      {{- with (include "raftwood.spreadConstraints" . | fromJson).all }}
       topologySpreadConstraints:
         {{- range . }}
         - {{ include "raftwood.override" (list (dict "labelSelector" $selector) .) }}
         {{- end }}
+      {{- end }}
+      {{- if eq $zone "host" }}
+      initContainers:
+        - {{ include "raftwood.zoneContainer" . | indent 10 | trim }}
       {{- end }}
       containers:
         - {{ include "raftwood.container" . | indent 10 | trim }}
           env:
             - {name: RAFTWOOD_NODE_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             {{- include "raftwood.nodeEnv" . | nindent 12 }}
+            {{- if eq $zone "pod" }}
+            - name: RAFTWOOD_NODE_ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ include "raftwood.zoneLabel" . }}']"}}
+            {{- end }}
             # For "kubectl exec".
             - {name: RAFTWOOD_ENDPOINTS, value: "{{ $scheme }}://{{ $host }}:{{ $port }}"}
             {{- include "raftwood.clientEnv" . | nindent 12 }}
@@ -65,6 +74,12 @@ spec:
           # Process 1 ignores SIGTERM unless it has a handler.
           command: [bash, -c, "trap exit TERM; sleep infinity & wait"]
           {{- else }}
+          {{- if eq $zone "host" }}
+          command:
+            - bash
+            - -c
+            - RAFTWOOD_NODE_ZONE=$$(</run/raftwood/zone/name) exec raftwood server --config /etc/raftwood/raftwood.yaml
+          {{- end }}
           startupProbe:
             httpGet: {path: /livez, port: http, scheme: {{ upper $scheme }}}
             periodSeconds: 2
@@ -93,6 +108,9 @@ spec:
             {{- if include "raftwood.appSecret" . }}
             - {name: app, mountPath: /run/raftwood/app, readOnly: true}
             {{- end }}
+            {{- if eq $zone "host" }}
+            - {name: zone, mountPath: /run/raftwood/zone, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{ .Values.storage.cacheSize }}}}
@@ -117,6 +135,7 @@ spec:
             defaultMode: 0440
             sources: [{secret: {name: {{ quote . }}, items: [{key: password, path: password}]}}]
         {{- end }}
+        {{- if eq $zone "host" }}{{ include "raftwood.zoneVolumes" . | nindent 8 }}{{ end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata: {name: data}

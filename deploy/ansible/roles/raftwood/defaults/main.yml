@@ -2,6 +2,7 @@
 # What each means: meta/argument_specs.yml.
 raftwood_node_name: "{{ inventory_hostname }}"
 raftwood_address: "{{ ansible_host | default(inventory_hostname) }}"
+raftwood_zone: ""
 raftwood_http_port: 8082
 raftwood_raft_port: 9082
 raftwood_cluster_name: raftwood

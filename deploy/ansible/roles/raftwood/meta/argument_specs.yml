@@ -13,6 +13,9 @@ argument_specs:
       raftwood_address:
         type: str
         description: Address that clients and nodes reach this node by; both ports bind to it. Default ansible_host.
+      raftwood_zone:
+        type: str
+        description: The host's availability zone (node.zone). Give one to all hosts or to none. Needs a release after 1.2.0.
       raftwood_http_port:
         type: int
         description: Port of the HTTP API.
