@@ -120,7 +120,8 @@ record Unattended(World world, Runbook runbook) {
         throw new AssertionError("healing has cost meta a live voter");
       }
     }
-    world.network.run(HealingPolicy.DELAY_MIN);
+    // Nothing was awaited for a victim that has only a replica of the cache.
+    world.network.run(LONG_ENOUGH);
     int healings = world.invariants.healings;
     world.network.run(HealingPolicy.DELAY_MIN);
     // A last one may be for a replica of the cache, which had no leader before.
