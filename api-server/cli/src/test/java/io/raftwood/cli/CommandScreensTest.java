@@ -78,6 +78,8 @@ class CommandScreensTest {
     // These are settings, and the file of settings.
     variables.keySet().removeAll(List.of("RAFTWOOD_HTTP_PORT", "RAFTWOOD_RAFT_PORT"));
     variables.keySet().removeAll(List.of("RAFTWOOD_CONFIG", "RAFTWOOD_REDIS_PORT"));
+    // Only dev has this option, and reads it with its own prefix.
+    variables.remove("RAFTWOOD_CLUSTER_PORT");
     assertThat(variables).hasSizeGreaterThan(60);
     assertThat(CliRun.with(config -> 0, variables, "config", "validate").err()).isEmpty();
   }

@@ -136,10 +136,10 @@ final class NodeFailover {
       LOG.warn(
           "cut off: {}",
           stalled ? "the disk has stalled" : "no data group has a leader that this node reaches");
-      if (config.redis().hasSentinel()) {
-        // Many clients ask Sentinel again only when their connection closes.
-        endpoint.clients().sessions().forEach(endpoint.clients()::kill);
-      }
+      // Many clients ask for the master again only when their connection closes.
+      endpoint.clients().sessions().stream()
+          .filter(session -> config.redis().hasSentinel() || session.node().mode().isCluster())
+          .forEach(endpoint.clients()::kill);
     } else if (before && !contact.isCutOff()) {
       LOG.info("no longer cut off");
     }
@@ -223,14 +223,19 @@ final class NodeFailover {
 
   private Hello own(List<NodeRecord> nodes) {
     RedisConfig redis = config.redis();
+    boolean told = Feature.CLUSTER_PORT.isEnabledAt(node.levels.level());
     return new Hello(
         config.node().name(),
         state(),
         redis.announceHost().orElseGet(() -> host(nodes)),
         new Hello.Ports(
-            redis.announced(RedisConfig.PORT), redis.announced(RedisConfig.SENTINEL_PORT)),
+            redis.announced(RedisConfig.PORT),
+            redis.announced(RedisConfig.SENTINEL_PORT),
+            told ? redis.announced(RedisConfig.CLUSTER_PORT) : 0),
         new Hello.Ports(
-            redis.announced(RedisConfig.TLS_PORT), redis.announced(RedisConfig.SENTINEL_TLS_PORT)),
+            redis.announced(RedisConfig.TLS_PORT),
+            redis.announced(RedisConfig.SENTINEL_TLS_PORT),
+            told ? redis.announced(RedisConfig.CLUSTER_TLS_PORT) : 0),
         Hello.Choice.NONE);
   }
 
@@ -246,7 +251,7 @@ final class NodeFailover {
     if (stopping) {
       return Hello.State.STOPPING;
     }
-    boolean isReady = config.redis().port() + config.redis().tlsPort() > 0 && ready.getAsBoolean();
+    boolean isReady = config.redis().hasDataPort() && ready.getAsBoolean();
     if (isReady || grace.isEmpty()) {
       grace =
           Optional.of(

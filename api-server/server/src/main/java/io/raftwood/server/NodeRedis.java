@@ -3,6 +3,7 @@ package io.raftwood.server;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
@@ -21,6 +22,7 @@ import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.member.NodeSubscriptions;
 import io.raftwood.server.redis.RedisEndpoint;
+import io.raftwood.server.redis.cluster.ClusterPort;
 import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.settings.ConfigTranslation;
@@ -47,6 +49,7 @@ final class NodeRedis {
   private final RedisEndpoint endpoint;
   private final NodeFailover failover;
   private final SentinelPort sentinel;
+  private final ClusterPort cluster;
   private final LimitGate limits;
 
   /** How requests reach the groups, and their events come back. */
@@ -62,6 +65,12 @@ final class NodeRedis {
     this.limits = data.limits();
     this.failover = failover;
     sentinel = new SentinelPort(failover.election, config.redis().masterName());
+    cluster =
+        new ClusterPort(
+            failover.election,
+            config.node().name(),
+            name -> node.cluster.node(name).map(NodeRecord::zone).filter(zone -> !zone.isEmpty()),
+            node.levels::likelyLevel);
     this.node = node;
     RedisService service =
         new RedisService(
@@ -150,7 +159,7 @@ final class NodeRedis {
 
   /** Opens the ports, once HTTP has started. */
   void start() throws IOException {
-    endpoint.start(sentinel);
+    endpoint.start(sentinel, cluster);
     for (RedisEndpoint.Kind kind : RedisEndpoint.Kind.values()) {
       endpoint
           .port(kind)

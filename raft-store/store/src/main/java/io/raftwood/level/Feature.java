@@ -170,6 +170,8 @@ public enum Feature {
   SCRIPTS_AT_LIMITS(9),
   /** The replicas of a dead node can be rebuilt without an operator. */
   HEALING(9),
+  /** Nodes tell each other their cluster ports. */
+  CLUSTER_PORT(9),
   /** The cluster map has the zones of nodes, and those in which leaders are preferred. */
   ZONES(9);
 

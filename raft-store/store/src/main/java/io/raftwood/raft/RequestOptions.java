@@ -23,6 +23,8 @@ import java.util.function.LongConsumer;
  *     follows its slot
  * @param origins is told the {@link RetryKey#origin} of a write before that is sent
  * @param flushes is told of the request's flushes, by group, before its future completes
+ * @param batched whether its client puts unrelated keys into one command, as those of Redis Cluster
+ *     do
  */
 public record RequestOptions(
     ReadConsistency consistency,
@@ -33,7 +35,8 @@ public record RequestOptions(
     Optional<Bundle> bundle,
     OptionalInt plannedAt,
     LongConsumer origins,
-    BiConsumer<String, FlushReport> flushes) {
+    BiConsumer<String, FlushReport> flushes,
+    boolean batched) {
   /** Options of a request that follows its slot. */
   public RequestOptions(
       ReadConsistency consistency,
@@ -51,7 +54,8 @@ public record RequestOptions(
         bundle,
         OptionalInt.empty(),
         origin -> {},
-        (group, report) -> {});
+        (group, report) -> {},
+        false);
   }
 
   /** Options of a request without a bundle. */
@@ -75,7 +79,8 @@ public record RequestOptions(
         Optional.empty(),
         plannedAt,
         origins,
-        flushes);
+        flushes,
+        batched);
   }
 
   /** These options with another deadline. */
@@ -89,13 +94,23 @@ public record RequestOptions(
         bundle,
         plannedAt,
         origins,
-        flushes);
+        flushes,
+        batched);
   }
 
   /** These options with another idempotency key. */
   public RequestOptions withKey(Optional<Bytes> key) {
     return new RequestOptions(
-        consistency, staleFallback, deadline, key, executor, bundle, plannedAt, origins, flushes);
+        consistency,
+        staleFallback,
+        deadline,
+        key,
+        executor,
+        bundle,
+        plannedAt,
+        origins,
+        flushes,
+        batched);
   }
 
   /** These options for a client that wants to recognize the events of its own write. */
@@ -109,7 +124,8 @@ public record RequestOptions(
         bundle,
         plannedAt,
         listener,
-        flushes);
+        flushes,
+        batched);
   }
 
   /** These options for a request whose flushes are recorded. */
@@ -123,7 +139,8 @@ public record RequestOptions(
         bundle,
         plannedAt,
         origins,
-        listener);
+        listener,
+        batched);
   }
 
   /** These options for a request that relies on the groups of {@code slotEpoch}. */
@@ -137,6 +154,22 @@ public record RequestOptions(
         bundle,
         OptionalInt.of(slotEpoch),
         origins,
-        flushes);
+        flushes,
+        batched);
+  }
+
+  /** These options for a client whose requests are {@link #batched}. */
+  public RequestOptions asBatched() {
+    return new RequestOptions(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        plannedAt,
+        origins,
+        flushes,
+        true);
   }
 }

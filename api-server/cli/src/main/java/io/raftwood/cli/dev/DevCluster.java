@@ -51,6 +51,7 @@ record DevCluster(List<DevNode> nodes, int groups) {
           RaftConfig.PORT,
           RedisConfig.PORT,
           RedisConfig.SENTINEL_PORT,
+          RedisConfig.CLUSTER_PORT,
           ClusterConfig.INITIAL_NODES,
           ClusterConfig.DATA_GROUPS,
           LogConfig.FILE);

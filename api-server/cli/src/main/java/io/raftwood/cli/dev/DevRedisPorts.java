@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The assignment of Redis and Sentinel ports to the nodes of a development cluster. */
+/** The assignment of Redis, Sentinel and cluster ports to the nodes of a development cluster. */
 enum DevRedisPorts {
   REDIS(RedisConfig.PORT, 6379, "port for Redis clients", "--redis-port"),
-  SENTINEL(RedisConfig.SENTINEL_PORT, 26_379, "Sentinel port", "--sentinel-port");
+  SENTINEL(RedisConfig.SENTINEL_PORT, 26_379, "Sentinel port", "--sentinel-port"),
+  CLUSTER(RedisConfig.CLUSTER_PORT, 0, "cluster port", "--cluster-port");
 
   @SuppressWarnings("ImmutableEnumChecker") // A setting never changes.
   private final Setting<Integer> setting;
@@ -71,7 +72,8 @@ enum DevRedisPorts {
         cluster, first, name -> redis.getOrDefault(name, 0) > 0, redis.values(), claim, err);
   }
 
-  private Map<String, Integer> choose(
+  /** Assigns ports that are not {@code taken}, to each node that {@code wants} one. */
+  Map<String, Integer> choose(
       DevCluster cluster,
       int first,
       Predicate<String> wants,

@@ -162,6 +162,26 @@ class DevPortsTest {
     assertThat(data).exists();
   }
 
+  @Test
+  void thereIsAClusterPortOnceItWasAskedFor() throws IOException {
+    String options =
+        "--nodes 2 --http-port 10000 --raft-port 10100 --redis-port 12000 --sentinel-port 0 --data "
+            + directory;
+    prepare(options, () -> {});
+    assertThat(clusterPorts()).containsExactly(0, 0);
+    Files.createDirectories(directory.resolve("n1"));
+    assertThat(prepare(options + " --cluster-port 12001", () -> {}))
+        .contains("n1 has no cluster port: 12001 is taken");
+    prepare(options, () -> {});
+    assertThat(clusterPorts()).containsExactly(0, 12_002);
+  }
+
+  private List<Integer> clusterPorts() {
+    return DevCluster.open(directory).orElseThrow().nodes().stream()
+        .map(node -> node.settings().config().redis().bound(RedisConfig.CLUSTER_PORT))
+        .toList();
+  }
+
   private List<String> zones() {
     return DevCluster.open(directory).orElseThrow().nodes().stream()
         .map(node -> node.settings().config().node().zone())

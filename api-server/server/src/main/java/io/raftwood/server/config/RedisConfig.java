@@ -1,8 +1,10 @@
 package io.raftwood.server.config;
 
 import io.raftwood.bytes.NameRule;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The ports for clients of Redis, on the address of the HTTP port. */
 public record RedisConfig(SettingValues values) {
@@ -46,6 +48,24 @@ public record RedisConfig(SettingValues values) {
           "0",
           "The same over TLS; 0 = none. It names the TLS ports, and needs redis.tls-port.");
 
+  public static final Setting<Integer> CLUSTER_PORT =
+      SECTION.add(
+          "redis.cluster-port",
+          SettingTypes.integer(0, 65_535),
+          "0",
+          "Port for clients of Redis Cluster, which see one shard with all slots; 0 = none.");
+
+  public static final Setting<Integer> CLUSTER_TLS_PORT =
+      SECTION.add(
+          "redis.cluster-tls-port",
+          SettingTypes.integer(0, 65_535),
+          "0",
+          "The same over TLS; 0 = none. Needs tls.ca, tls.certificate and tls.key.");
+
+  /** All ports that a node can have. */
+  static final List<Setting<Integer>> PORTS =
+      List.of(PORT, TLS_PORT, SENTINEL_PORT, SENTINEL_TLS_PORT, CLUSTER_PORT, CLUSTER_TLS_PORT);
+
   public static final Setting<String> MASTER_NAME =
       SECTION.add(
           "redis.master-name",
@@ -64,7 +84,7 @@ public record RedisConfig(SettingValues values) {
               "a host name or IPv4 address, or empty",
               host -> Endpoint.isHost(host) && !host.equals("0.0.0.0")),
           "",
-          "The host that the Sentinel ports give out for this node; empty = that of its HTTP address"
+          "The host that Sentinel and cluster ports give out for this node; empty = that of its HTTP address"
               + " in the cluster.");
 
   public Optional<String> announceHost() {
@@ -72,33 +92,30 @@ public record RedisConfig(SettingValues values) {
   }
 
   private static final Map<Setting<Integer>, Setting<Integer>> ANNOUNCED =
-      Map.of(
-          PORT,
-          announcing(PORT),
-          TLS_PORT,
-          announcing(TLS_PORT),
-          SENTINEL_PORT,
-          announcing(SENTINEL_PORT),
-          SENTINEL_TLS_PORT,
-          announcing(SENTINEL_TLS_PORT));
+      PORTS.stream().collect(Collectors.toUnmodifiableMap(port -> port, RedisConfig::announcing));
 
   private static Setting<Integer> announcing(Setting<Integer> port) {
     return SECTION.add(
         port.key().replace("redis.", "redis.announce-"),
         SettingTypes.integer(0, 65_535),
         "0",
-        "The port that the Sentinel ports give out in place of " + port.key() + "; 0 = that port.");
+        "The port that clients are given in place of " + port.key() + "; 0 = that port.");
   }
 
-  /** The value of {@code port}, one of the four ports above. */
+  /** The value of {@code port}, one of the ports above. */
   public int bound(Setting<Integer> port) {
     return values.get(port);
   }
 
-  /** What Sentinel gives out for {@code port}; 0 if the node does not have it. */
+  /** What clients are given for {@code port}; 0 if the node does not have it. */
   public int announced(Setting<Integer> port) {
     int other = values.get(ANNOUNCED.get(port));
     return other > 0 && bound(port) > 0 ? other : bound(port);
+  }
+
+  /** Whether the node has a port that serves data commands. */
+  public boolean hasDataPort() {
+    return port() + tlsPort() + bound(CLUSTER_PORT) + bound(CLUSTER_TLS_PORT) > 0;
   }
 
   public boolean hasSentinel() {

@@ -126,22 +126,14 @@ public record ServerConfig(
 
   private static void requirePortsOfRedis(
       RedisConfig redis, TlsConfig tls, HttpConfig http, HttpsConfig https, RaftConfig raft) {
-    if (redis.tlsPort() > 0 && !tls.certified()) {
-      throw new ConfigException(
-          "redis.tls-port: '"
-              + redis.tlsPort()
-              + "' needs certificates: tls.ca, tls.certificate and tls.key");
+    for (Setting<Integer> port : List.of(RedisConfig.TLS_PORT, RedisConfig.CLUSTER_TLS_PORT)) {
+      requireFor(redis, port, tls.certified(), "certificates: tls.ca, tls.certificate and tls.key");
     }
     Map<Integer, String> taken = new HashMap<>();
     taken.put(https.port(), HttpsConfig.PORT.key());
     taken.put(http.port(), HttpConfig.PORT.key());
     taken.put(raft.port(), RaftConfig.PORT.key());
-    for (Setting<Integer> port :
-        List.of(
-            RedisConfig.PORT,
-            RedisConfig.TLS_PORT,
-            RedisConfig.SENTINEL_PORT,
-            RedisConfig.SENTINEL_TLS_PORT)) {
+    for (Setting<Integer> port : RedisConfig.PORTS) {
       requireFree(port, redis.bound(port), taken);
       taken.put(redis.bound(port), port.key());
     }
@@ -156,6 +148,11 @@ public record ServerConfig(
         RedisConfig.SENTINEL_TLS_PORT,
         redis.tlsPort() > 0,
         "redis.tls-port, which it names");
+    requireFor(
+        redis,
+        RedisConfig.CLUSTER_PORT,
+        http.plainHost().equals(http.host()),
+        "http.plain: true; or use redis.cluster-tls-port");
   }
 
   private static void requireFor(

@@ -15,6 +15,7 @@ import io.raftwood.server.client.port.ConnectionGate;
 import io.raftwood.server.client.port.PrivatePort;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpsSettings;
+import io.raftwood.server.redis.cluster.ClusterPort;
 import io.raftwood.server.redis.command.ClientCommands;
 import io.raftwood.server.redis.command.CommandList;
 import io.raftwood.server.redis.command.InfoCommand;
@@ -42,6 +43,7 @@ import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
 import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.PortMode;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.store.Dispatcher;
 import io.raftwood.server.redis.store.NodeScripts;
@@ -84,6 +86,9 @@ public final class RedisEndpoint {
   private final SyncCommands sync;
   private final NodeScripts scripts = new NodeScripts();
 
+  /** The local commands that the Redis port and the cluster port share. */
+  private final List<LocalCommand> common;
+
   private final Map<Kind, ClientPorts.Port> ports = new EnumMap<>(Kind.class);
 
   /** The ports that a node can have. */
@@ -91,7 +96,9 @@ public final class RedisEndpoint {
     REDIS("Redis clients"),
     REDIS_TLS("Redis clients over TLS"),
     SENTINEL("clients of Sentinel"),
-    SENTINEL_TLS("clients of Sentinel over TLS");
+    SENTINEL_TLS("clients of Sentinel over TLS"),
+    CLUSTER("clients of Redis Cluster"),
+    CLUSTER_TLS("clients of Redis Cluster over TLS");
 
     private final String clients;
 
@@ -141,14 +148,16 @@ public final class RedisEndpoint {
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));
-    Map<String, LocalCommand> commands = commands(dispatcher, backend.crossings(), shared, metrics);
+    this.common = commands(dispatcher, backend.crossings(), shared, metrics);
+    Map<String, LocalCommand> commands =
+        commandsWith(List.of(SentinelCommands.command(view.ready())), false);
     this.context = new RedisContext(shared, dispatcher, backend, commands, metrics, fence);
 
     RedisMetrics.registerBlocked(
         registry, () -> clients.sessions().stream().filter(Session::isBlocked).count());
   }
 
-  private Map<String, LocalCommand> commands(
+  private List<LocalCommand> commands(
       Dispatcher dispatcher,
       CrossingCounter crossings,
       SharedContext shared,
@@ -178,7 +187,6 @@ public final class RedisEndpoint {
     own.addAll(metrics.slow().commands());
     own.addAll(sync.all());
     Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
-    own.add(SentinelCommands.command(view.ready()));
     own.addAll(new SubscribeCommands(view, pubSub, shared.settings().timeouts().request()).all());
     own.add(Subcommands.of("pubsub", false));
     TransactionRunner caller = new TransactionRunner(dispatcher, crossings, shared);
@@ -189,9 +197,16 @@ public final class RedisEndpoint {
             false,
             LocalCommand.of("script|load", 3, scripts::loadWithoutStoring),
             LocalCommand.of("script|kill", 2, RedisEndpoint::killScript)));
+    return own;
+  }
+
+  /** The local commands of a port for data, which has {@code more} than the common ones. */
+  private Map<String, LocalCommand> commandsWith(List<LocalCommand> more, boolean cluster) {
+    List<LocalCommand> own = new ArrayList<>(common);
+    own.addAll(more);
     Stream<CommandSignature> forms =
         Stream.concat(CommandTable.forms().stream(), own.stream().map(LocalCommand::form));
-    own.add(CommandList.command(forms.toList()));
+    own.add(CommandList.command(forms.toList(), cluster));
     own.addAll(ServerCommands.ofWebPages());
     return byName(own);
   }
@@ -225,21 +240,26 @@ public final class RedisEndpoint {
    *
    * @throws IOException when an address cannot be bound
    */
-  public void start(SentinelPort sentinel) throws IOException {
+  public void start(SentinelPort sentinel, ClusterPort cluster) throws IOException {
     listen(Kind.REDIS, Kind.REDIS_TLS, settings.redis(), redis());
     RedisContext ofSentinel =
-        new RedisContext(
-            context.shared(),
-            context.dispatcher(),
-            context.backend(),
+        context.with(
             byName(sentinel.commands(view::redisVersion)),
-            context.metrics(),
             new SubscriptionFence(context.shared(), () -> false));
     listen(
         Kind.SENTINEL,
         Kind.SENTINEL_TLS,
         settings.sentinel(),
-        new Protocol(ofSentinel, true, sentinel::announcer));
+        new Protocol(ofSentinel, PortMode.SENTINEL, sentinel::announcer));
+    List<LocalCommand> more = new ArrayList<>(cluster.commands());
+    // Some libraries look for another master only while they cannot connect to theirs.
+    more.add(ServerCommands.unlessCutOff(view, context.commands().get("hello")));
+    RedisContext ofCluster = context.with(commandsWith(more, true), context.fence());
+    listen(
+        Kind.CLUSTER,
+        Kind.CLUSTER_TLS,
+        settings.cluster(),
+        new Protocol(ofCluster, cluster, redis().announcers()));
   }
 
   /** A port for this process alone; it needs no {@link #start}. */
@@ -250,7 +270,7 @@ public final class RedisEndpoint {
   private Protocol redis() {
     return new Protocol(
         context,
-        false,
+        PortMode.STANDALONE,
         (session, encrypted) -> out -> SentinelCommands.announce(session, view, out));
   }
 
@@ -261,7 +281,7 @@ public final class RedisEndpoint {
    */
   private record Protocol(
       RedisContext context,
-      boolean sentinel,
+      PortMode mode,
       BiFunction<Session, Boolean, Consumer<ReplyWriter>> announcers) {}
 
   private void listen(Kind plain, Kind encrypted, RedisSettings.Ports wanted, Protocol protocol)
@@ -294,12 +314,12 @@ public final class RedisEndpoint {
       return;
     }
     ConnectionUser user = context.shared().access().userOf(client, () -> handshake(connection));
-    String bound = settings.redis().encrypted().map(HttpsSettings::host).orElse(settings.host());
+    String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
     Session session =
         clients.newSession(
             connection.getIoThread(),
             client,
-            new LocalEndpoint(node, bound, () -> handshake(connection), protocol.sentinel()),
+            new LocalEndpoint(node, bound, () -> handshake(connection), protocol.mode()),
             user);
     Consumer<ReplyWriter> announcer =
         protocol.announcers().apply(session, connection instanceof SslConnection);
@@ -309,7 +329,7 @@ public final class RedisEndpoint {
                 connection,
                 raw,
                 context.metrics().statistics(),
-                settings.redis().encrypted().map(HttpsSettings::identity)),
+                settings.encrypted().map(HttpsSettings::identity)),
             protocol.context(),
             announcer,
             session,

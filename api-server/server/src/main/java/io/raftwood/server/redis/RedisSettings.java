@@ -10,7 +10,18 @@ import java.util.OptionalInt;
  * @param host address to bind; a host name or an IP address
  * @param version of this build
  */
-public record RedisSettings(String host, Ports redis, Ports sentinel, String version) {
+public record RedisSettings(
+    String host, Ports redis, Ports sentinel, Ports cluster, String version) {
+  /** The settings of a node without such ports. */
+  public static RedisSettings withoutPorts(String host, String version) {
+    return new RedisSettings(host, Ports.NONE, Ports.NONE, Ports.NONE, version);
+  }
+
+  /** Those of any TLS port: all have the same host and identity. */
+  Optional<HttpsSettings> encrypted() {
+    return redis.encrypted().or(cluster::encrypted);
+  }
+
   /**
    * The ports of one protocol.
    *

@@ -121,6 +121,7 @@ public final class ConfigTranslation {
         config.http().plainHost(),
         ports(config, identity, RedisConfig.PORT, RedisConfig.TLS_PORT),
         ports(config, identity, RedisConfig.SENTINEL_PORT, RedisConfig.SENTINEL_TLS_PORT),
+        ports(config, identity, RedisConfig.CLUSTER_PORT, RedisConfig.CLUSTER_TLS_PORT),
         BuildVersion.text());
   }
 

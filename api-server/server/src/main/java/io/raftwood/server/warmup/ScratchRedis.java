@@ -29,8 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * own. One thread starts and closes it.
  */
 final class ScratchRedis implements AutoCloseable {
-  private static final RedisSettings NO_PORTS =
-      new RedisSettings("localhost", RedisSettings.Ports.NONE, RedisSettings.Ports.NONE, "");
+  private static final RedisSettings NO_PORTS = RedisSettings.withoutPorts("localhost", "");
   private static final Duration LAST_SETTLEMENT = Duration.ofSeconds(1);
 
   private final ScratchGroup group;

@@ -116,7 +116,7 @@ public final class WarmUp implements AutoCloseable {
           new HttpClients(connect(group.records().stream().map(http::privatePort).toList()));
       RedisClients redisClients =
           new RedisClients(
-              connect(hasRedisPort() ? services.start(redis, http.shared()) : List.of()),
+              connect(redis.hasDataPort() ? services.start(redis, http.shared()) : List.of()),
               error -> {
                 throw new IllegalStateException("a Redis command got " + error);
               });
@@ -147,10 +147,6 @@ public final class WarmUp implements AutoCloseable {
             Duration.ofMillis(RESPONSE_MILLIS))
         .handle((reply, failure) -> reply)
         .join();
-  }
-
-  private boolean hasRedisPort() {
-    return redis.bound(RedisConfig.PORT) > 0 || redis.bound(RedisConfig.TLS_PORT) > 0;
   }
 
   private List<Socket> connect(List<PrivatePort> ports) throws IOException, InterruptedException {

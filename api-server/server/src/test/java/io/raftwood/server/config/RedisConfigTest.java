@@ -26,10 +26,12 @@ class RedisConfigTest {
     "redis.sentinel-port=26379, needs redis.port",
     "redis.port=6379 redis.sentinel-tls-port=26379, needs redis.tls-port",
     "redis.port=6379 redis.sentinel-port=6379, already used by redis.port",
+    "redis.port=6379 redis.cluster-port=6379, already used by redis.port",
+    "redis.cluster-tls-port=7000, needs certificates",
     "redis.announce-host=0.0.0.0, redis.announce-host",
     "redis.master-name=a/b, redis.master-name"
   })
-  void aSentinelThatCannotWorkIsRefused(String flags, String message) {
+  void aPortThatCannotWorkIsRefused(String flags, String message) {
     assertThatThrownBy(() -> load(flags))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(message);
@@ -53,5 +55,12 @@ class RedisConfigTest {
             Stream.of(RedisConfig.PORT, RedisConfig.SENTINEL_PORT, RedisConfig.TLS_PORT)
                 .map(redis::announced))
         .containsExactly(3, 2, 0);
+  }
+
+  @Test
+  void aClusterPortNeedsNoOther() {
+    RedisConfig redis = load("redis.cluster-port=1 redis.announce-cluster-port=2");
+    assertThat(redis.hasDataPort()).isTrue();
+    assertThat(redis.announced(RedisConfig.CLUSTER_PORT)).isEqualTo(2);
   }
 }

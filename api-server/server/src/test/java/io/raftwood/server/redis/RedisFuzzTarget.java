@@ -63,8 +63,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     TestBackend backend = new TestBackend((command, options) -> store.execute(command, options));
     context =
         new RedisEndpoint(
-                new RedisSettings(
-                    "127.0.0.1", RedisSettings.Ports.NONE, RedisSettings.Ports.NONE, "1.2.3"),
+                RedisSettings.withoutPorts("127.0.0.1", "1.2.3"),
                 http.shared(),
                 backend.build(new FakeRedisStore()::bundle),
                 backend.pushes(),

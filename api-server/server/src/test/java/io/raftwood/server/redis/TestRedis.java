@@ -9,6 +9,7 @@ import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.TestHttpSettings;
 import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.cluster.ClusterPort;
 import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.sentinel.MasterElection;
@@ -18,10 +19,12 @@ import io.raftwood.server.redis.session.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -35,6 +38,7 @@ public final class TestRedis implements AutoCloseable {
   final ExpiryCounts expired = new ExpiryCounts();
   final AtomicLong nanos = new AtomicLong();
   final MasterElection election = new MasterElection("n1", Duration.ofSeconds(3), nanos::get);
+  final Map<String, String> zones = new ConcurrentHashMap<>();
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
   private volatile boolean cutOff;
@@ -79,14 +83,16 @@ public final class TestRedis implements AutoCloseable {
     RedisSettings.Ports ports = new RedisSettings.Ports(OptionalInt.of(0), encrypted);
     endpoint =
         new RedisEndpoint(
-            new RedisSettings("127.0.0.1", ports, ports, "1.2.3"),
+            new RedisSettings("127.0.0.1", ports, ports, ports, "1.2.3"),
             http.shared(),
             backend.build(store::bundle),
             backend.pushes(),
             new NodeView(() -> ready, () -> cutOff, () -> heard, expired, () -> level),
             registry);
     http.serveRedis(new RedisGateway(endpoint));
-    endpoint.start(new SentinelPort(election, "mymaster"));
+    endpoint.start(
+        new SentinelPort(election, "mymaster"),
+        new ClusterPort(election, "n1", node -> Optional.ofNullable(zones.get(node)), () -> level));
   }
 
   void serveSync(SyncCommands.Source files) {

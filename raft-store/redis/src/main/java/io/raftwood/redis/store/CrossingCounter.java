@@ -25,6 +25,14 @@ public record CrossingCounter(KvGroups groups, StorePolicy policy, Crossings cro
     }
   }
 
+  /** Like {@link #count} for a request that is {@link io.raftwood.raft.RequestOptions#batched}. */
+  public void countBatched(String name, RedisCommand command) {
+    if (command instanceof RedisTransaction || hasSeveralKeys(command)) {
+      new CrossingCounter(groups, policy.ofBatched(command, groups.rule()), crossings)
+          .count(name, command);
+    }
+  }
+
   /** Like {@link #count} for a blocking call; the result must be run when that ends. */
   public Runnable countWaiting(String name, RedisCommand command) {
     return spans(command).stream()

@@ -140,7 +140,8 @@ public final class ReplicatedRedisStore implements GroupStore {
 
   private CompletableFuture<Replicated<RedisReply>> divide(
       RedisCommand command, KeyRoute route, RequestOptions options) {
-    if (route.awaitsRule(DividedCommand.isDivisible(command, policy.dividesWrites()))) {
+    StorePolicy own = options.batched() ? policy.ofBatched(command, groups.rule()) : policy;
+    if (route.awaitsRule(DividedCommand.isDivisible(command, own.dividesWrites()))) {
       return CompletableFuture.failedFuture(new GroupUnavailableException(SlotRule.CHANGING));
     }
     // No group sees a refusal, so none could tell that it rests on an old map.
@@ -153,7 +154,7 @@ public final class ReplicatedRedisStore implements GroupStore {
         && calls.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_KEYS))) {
       return replied(RedisErrors.SEVERAL_GROUPS);
     }
-    if (!DividedCommand.isDivisible(command, policy.dividesWrites())) {
+    if (!DividedCommand.isDivisible(command, own.dividesWrites())) {
       return replied(apart(route.groupCount()));
     }
     if (options.bundle().isPresent()) {

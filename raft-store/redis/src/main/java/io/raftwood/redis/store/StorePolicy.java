@@ -4,7 +4,10 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.level.LevelLimits;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisCommand;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 
@@ -24,6 +27,13 @@ public record StorePolicy(
   /** The defaults at the newest level, but for flushes. */
   public static StorePolicy flushing(IntPredicate mayFlush) {
     return new StorePolicy(mayFlush, false, DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
+  }
+
+  /** The policy for {@code command} if a client of Redis Cluster has sent it. */
+  StorePolicy ofBatched(RedisCommand command, SlotRule rule) {
+    return ClusterSlot.isSharedByChance(command, rule)
+        ? new StorePolicy(mayFlush, true, workMax, level)
+        : this;
   }
 
   /** For {@link io.raftwood.redis.Invocation#flushable}. */

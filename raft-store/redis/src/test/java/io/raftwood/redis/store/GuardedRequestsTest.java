@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -82,6 +83,34 @@ class GuardedRequestsTest {
     assertThat(named)
         .as("%s, cut %d, divides %s", rule, cut, divides)
         .isEqualTo(isRefused(shards, request, divides));
+  }
+
+  /** The key k111297 has the slot of a in Redis Cluster, and the slot 842 here. */
+  @ParameterizedTest
+  @CsvSource({
+    "mset a 1 k111297 1, true, false",
+    "mset a 1 k111297 1, false, false",
+    "set a 1;set k111297 1, true, false",
+    "mset {a}1 1 {a}2 1 {k111297}1 1, true, false",
+    "mset {a}0 1 {a}10 1 k111297 1, false, true",
+    "mset {a}0 1 {a}10 1, false, true",
+    "mset a 1 zz 1, true, true",
+    "set a 1;set zz 1, true, true",
+    "msetnx a 1 k111297 1, true, true"
+  })
+  void aClusterClientsWriteIsDividedOnlyIfItsKeysShareASlotByChance(
+      String request, boolean tags, boolean refused) {
+    InMemoryShards shards = new InMemoryShards(TAGS.withHashTags(tags));
+    StorePolicy policy = StorePolicy.flushing(any -> true);
+    RedisCommand command = parse(request);
+    new CrossingCounter(shards, policy, shards.crossings()).countBatched("mset", command);
+    assertThat(survey(shards).brokenAt(512).isEmpty()).isNotEqualTo(refused);
+
+    shards.split(512);
+    RedisStore store = new ReplicatedRedisStore(shards, shards, policy);
+    assertThat(isRefusal(store.execute(command, TestOptions.INLINE.asBatched()).join().value()))
+        .isEqualTo(refused);
+    assertThat(isRefused(shards, request, false)).isTrue();
   }
 
   @Test

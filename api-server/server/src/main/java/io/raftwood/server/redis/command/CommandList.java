@@ -15,32 +15,49 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * {@code COMMAND}: the list of commands and the positions of their keys. There is no {@code COMMAND
  * DOCS}: where it is refused, {@code redis-cli} shows its built-in help.
  */
 public final class CommandList {
+  private static final Pattern PUBSUB = Pattern.compile("s?publish|[ps]?(un)?subscribe|pubsub");
+
+  /** The subcommands that have keys, by the name of their command. */
+  private static final Map<String, List<CommandSignature>> SUBCOMMANDS =
+      CommandTable.forms().stream()
+          .filter(form -> form.name().contains("|") && form.hasKeys())
+          .collect(Collectors.groupingBy(form -> form.name().split("\\|", 2)[0]));
+
   private final Map<String, CommandSignature> forms = new TreeMap<>();
 
   /** The full list, encoded once: a transaction may request it thousands of times. */
   private final Reply everything;
 
-  private CommandList(Collection<CommandSignature> forms) {
+  /** Whether the list has all that a cluster client needs to choose a node for a command. */
+  private final boolean routing;
+
+  private CommandList(Collection<CommandSignature> forms, boolean routing) {
+    this.routing = routing;
     forms.stream()
         .filter(form -> !form.name().contains("|"))
         .forEach(form -> this.forms.put(form.name(), form));
     everything = ReplyWriter.constant(this::writeAll);
   }
 
-  /** Creates the command, which lists {@code forms} and itself. */
-  public static LocalCommand command(List<CommandSignature> forms) {
+  /**
+   * Creates the command, which lists {@code forms} and itself, on a {@code cluster} port or not.
+   */
+  public static LocalCommand command(List<CommandSignature> forms, boolean cluster) {
     List<CommandSignature> all = new ArrayList<>(forms);
     all.add(LocalCommand.form("command", -1));
-    CommandList list = new CommandList(all);
+    CommandList list = new CommandList(all, cluster);
     LocalCommand some =
         Subcommands.of(
             "command",
@@ -121,7 +138,7 @@ public final class CommandList {
 
   private Reply keys(Session session, List<Bytes> arguments) {
     List<Bytes> call = arguments.subList(2, arguments.size());
-    CommandSignature form = forms.get(Arguments.lower(call.get(0)));
+    CommandSignature form = subcommand(call).orElse(forms.get(Arguments.lower(call.get(0))));
     if (form == null) {
       throw LocalCommand.refused("Invalid command specified");
     }
@@ -139,6 +156,18 @@ public final class CommandList {
       out.array(keys.size());
       keys.forEach(out::bulk);
     };
+  }
+
+  private Optional<CommandSignature> subcommand(List<Bytes> call) {
+    String name = Arguments.lower(call.get(0));
+    return subcommandsOf(name).stream()
+        .filter(form -> call.size() > 1)
+        .filter(form -> form.name().equals(name + "|" + Arguments.lower(call.get(1))))
+        .findAny();
+  }
+
+  private List<CommandSignature> subcommandsOf(String name) {
+    return routing ? SUBCOMMANDS.getOrDefault(name, List.of()) : List.of();
   }
 
   private static List<Bytes> positioned(CommandSignature form, List<Bytes> call) {
@@ -165,25 +194,37 @@ public final class CommandList {
     return arguments.subList(1, 1 + (int) count);
   }
 
-  /** Writes the ten fields of Redis 7; the last four, which no client needs, are empty. */
-  private static void write(CommandSignature form, ReplyWriter out) {
+  /** Writes the ten fields of Redis 7. Categories, tips and key specifications are empty. */
+  private void write(CommandSignature form, ReplyWriter out) {
     out.array(10);
     out.bulk(form.name());
     out.number(form.arity());
-    boolean movable = form.keyCount() != 0 || CommandTable.hasOptionalDestination(form);
-    out.array(movable ? 2 : form.hasKeys() ? 1 : 0);
-    if (form.hasKeys()) {
-      out.status(form.writes() ? "write" : "readonly");
-    }
-    if (movable) {
-      // This flag makes clients call COMMAND GETKEYS.
-      out.status("movablekeys");
-    }
+    List<String> flags = flags(form);
+    out.array(flags.size());
+    flags.forEach(out::status);
     out.number(form.firstKey());
     out.number(form.lastKey());
     out.number(form.keyStep());
-    for (int empty = 0; empty < 4; empty++) {
+    for (int empty = 0; empty < 3; empty++) {
       out.array(0);
     }
+    List<CommandSignature> subcommands = subcommandsOf(form.name());
+    out.array(subcommands.size());
+    subcommands.forEach(subcommand -> write(subcommand, out));
+  }
+
+  private List<String> flags(CommandSignature form) {
+    List<String> flags = new ArrayList<>();
+    if (form.hasKeys()) {
+      flags.add(form.writes() ? "write" : "readonly");
+    }
+    if (form.keyCount() != 0 || CommandTable.hasOptionalDestination(form)) {
+      // This flag makes clients call COMMAND GETKEYS.
+      flags.add("movablekeys");
+    }
+    if (routing && PUBSUB.matcher(form.name()).matches()) {
+      flags.add("pubsub");
+    }
+    return flags;
   }
 }

@@ -61,6 +61,10 @@ record ConfigCommands(NodeView node) {
     boolean hasDatabases = Feature.DATABASES.isEnabledAt(node.level().getAsInt());
     found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
     found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
+    if (session.node().mode().isCluster()) {
+      found.put("cluster-enabled", "yes");
+      found.put("availability-zone", session.node().mode().zone().orElse(""));
+    }
     found
         .keySet()
         .removeIf(name -> patterns.stream().noneMatch(each -> each.matches(Bytes.utf8(name))));

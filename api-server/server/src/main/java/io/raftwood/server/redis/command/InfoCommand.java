@@ -84,30 +84,32 @@ public record InfoCommand(
                 + lines(
                     "tracking_total_items:" + tracking.figures().keys(),
                     "tracking_total_prefixes:" + tracking.figures().prefixes()));
-    all.put("Replication", () -> lines("role:master", "connected_slaves:0"));
+    all.put("Replication", () -> lines(RoleReplies.info(session.node().replication())));
     all.put("CPU", () -> lines(statistics.process().cpu()));
     if (Stream.of("commandstats", "all", "everything").anyMatch(wanted::contains)) {
       all.put("Commandstats", () -> lines(statistics.commandStats()));
     }
     all.put("Errorstats", () -> lines(statistics.errorStats()));
-    all.put("Cluster", () -> lines("cluster_enabled:0"));
+    all.put(
+        "Cluster", () -> lines("cluster_enabled:" + (session.node().mode().isCluster() ? 1 : 0)));
     return all;
   }
 
   private String server(Session session) {
     Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     return lines(
-        "redis_version:" + node.redisVersion(),
-        "raftwood_version:" + version,
-        "redis_mode:standalone",
-        "os:" + OS,
-        "arch_bits:" + System.getProperty("sun.arch.data.model", "64"),
-        "process_id:" + ProcessHandle.current().pid(),
-        "run_id:" + RUN_ID,
-        "tcp_port:" + session.node().address().getPort(),
-        "server_time_usec:" + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
-        "uptime_in_seconds:" + uptime.toSeconds(),
-        "uptime_in_days:" + uptime.toDays());
+            "redis_version:" + node.redisVersion(),
+            "raftwood_version:" + version,
+            "redis_mode:" + session.node().mode().name(),
+            "os:" + OS,
+            "arch_bits:" + System.getProperty("sun.arch.data.model", "64"),
+            "process_id:" + ProcessHandle.current().pid(),
+            "run_id:" + RUN_ID,
+            "tcp_port:" + session.node().address().getPort(),
+            "server_time_usec:" + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
+            "uptime_in_seconds:" + uptime.toSeconds(),
+            "uptime_in_days:" + uptime.toDays())
+        + session.node().mode().zone().map(zone -> lines("availability_zone:" + zone)).orElse("");
   }
 
   private String limit(Session session) {

@@ -13,6 +13,7 @@ import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.server.redis.session.PortMode;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
@@ -139,9 +140,12 @@ public final class LoginCommands {
     }
     greeting.name().ifPresent(session::rename);
     session.speak(greeting.version());
+    PortMode mode = session.node().mode();
+    Optional<String> zone = mode.zone();
+    String role = session.node().replication().master().isPresent() ? "replica" : "master";
     return out -> {
       out.use(greeting.version());
-      out.map(sentinel ? 6 : 7);
+      out.map((sentinel ? 6 : 7) + (zone.isPresent() ? 1 : 0));
       out.bulk("server");
       out.bulk("redis");
       out.bulk("version");
@@ -151,13 +155,17 @@ public final class LoginCommands {
       out.bulk("id");
       out.number(session.id());
       out.bulk("mode");
-      out.bulk(sentinel ? "sentinel" : "standalone");
+      out.bulk(mode.name());
       if (!sentinel) {
         out.bulk("role");
-        out.bulk("master");
+        out.bulk(role);
       }
       out.bulk("modules");
       out.array(0);
+      if (zone.isPresent()) {
+        out.bulk("availability_zone");
+        out.bulk(zone.get());
+      }
     };
   }
 

@@ -33,7 +33,8 @@ public final class ServerCommands {
         LocalCommand.open("quit", -1, ServerCommands::quit),
         LocalCommand.of("select", 2, (session, arguments) -> select(node, session, arguments)),
         LocalCommand.of("time", 1, ServerCommands::time),
-        LocalCommand.of("role", 1, ServerCommands::role),
+        LocalCommand.of(
+            "role", 1, (session, arguments) -> RoleReplies.role(session.node().replication())),
         // No-ops: every node serves all requests.
         LocalCommand.of("readonly", 1, (session, arguments) -> OK),
         LocalCommand.of("readwrite", 1, (session, arguments) -> OK),
@@ -71,9 +72,31 @@ public final class ServerCommands {
   /** A proxy's health check needs no password to see that the node is cut off. */
   private static void admitPing(NodeView node, Session session) {
     if (node.cutOff().getAsBoolean()) {
-      throw LocalCommand.refused("CLUSTERDOWN", "this node reaches no leader: use another node");
+      throw cutOff();
     }
     Refusals.requireKnown(session.user());
+  }
+
+  private static RuntimeException cutOff() {
+    return LocalCommand.refused("CLUSTERDOWN", "this node reaches no leader: use another node");
+  }
+
+  /**
+   * The {@code command} of a handshake, but refused while the node is cut off. The connection then
+   * closes, or the commands behind a refused login would get {@code NOAUTH}.
+   */
+  public static LocalCommand unlessCutOff(NodeView node, LocalCommand command) {
+    return new LocalCommand(
+        command.form(),
+        command.open(),
+        command.within(),
+        (session, arguments) -> {
+          if (node.cutOff().getAsBoolean()) {
+            session.end();
+            throw cutOff();
+          }
+          return command.run(session, arguments);
+        });
   }
 
   /** Closes the connection without a reply. */
@@ -157,16 +180,6 @@ public final class ServerCommands {
       out.array(2);
       out.bulk(Long.toString(now.getEpochSecond()));
       out.bulk(Long.toString(TimeUnit.NANOSECONDS.toMicros(now.getNano())));
-    };
-  }
-
-  /** Every node takes writes, so to a client it is a master. */
-  private static Reply role(Session session, List<Bytes> arguments) {
-    return out -> {
-      out.array(3);
-      out.bulk("master");
-      out.number(0);
-      out.array(0);
     };
   }
 }

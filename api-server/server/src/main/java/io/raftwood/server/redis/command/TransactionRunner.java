@@ -19,13 +19,13 @@ public record TransactionRunner(
    * completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
-    crossings.count("multi", calls);
+    session.node().count(crossings, "multi", calls);
     return AuditedCommand.run(
             shared.audit(),
             session,
             "exec",
             calls,
-            shared.options(session.executor(), Optional.empty()),
+            session.node().adapt(shared.options(session.executor(), Optional.empty())),
             options -> session.tracking().store(store).execute(calls, options))
         .thenApply(
             done -> {

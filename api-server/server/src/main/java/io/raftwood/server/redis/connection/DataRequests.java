@@ -303,7 +303,7 @@ final class DataRequests {
         session,
         name,
         command,
-        options,
+        session.node().adapt(options),
         own -> RedisContext.execute(store(), command, own));
   }
 
@@ -313,7 +313,7 @@ final class DataRequests {
 
   /** Tells the split guard of {@code call}, whatever its reply will be. */
   private void count(ParsedRequest call) {
-    context.backend().crossings().count(call.name(), call.data().orElseThrow());
+    session.node().count(context.backend().crossings(), call.name(), call.data().orElseThrow());
   }
 
   private RequestOptions alone() {

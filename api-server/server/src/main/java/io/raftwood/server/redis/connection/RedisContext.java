@@ -36,6 +36,11 @@ public record RedisContext(
     Map<String, LocalCommand> commands,
     RedisMetrics metrics,
     SubscriptionFence fence) {
+  /** The context of a port that has other local commands. */
+  public RedisContext with(Map<String, LocalCommand> others, SubscriptionFence otherFence) {
+    return new RedisContext(shared, dispatcher, backend, others, metrics, otherFence);
+  }
+
   /** Like {@link RedisStore#execute}, but an exception fails the future: a reply must follow. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
     return execute(dispatcher, command, options);

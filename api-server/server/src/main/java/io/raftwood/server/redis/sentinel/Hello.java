@@ -3,6 +3,7 @@ package io.raftwood.server.redis.sentinel;
 import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterFields;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * What each node tells the others twice a second, and whenever it changes.
@@ -13,19 +14,25 @@ import java.util.List;
 public record Hello(String node, State state, String host, Ports plain, Ports tls, Choice choice) {
   private static final Layout<Ports> PORTS =
       f -> new Ports(f.u16(Ports::redis), f.u16(Ports::sentinel));
+  private static final Layout<Ports> ALL_PORTS =
+      f -> new Ports(f.u16(Ports::redis), f.u16(Ports::sentinel), f.u16(Ports::cluster));
   private static final Layout<Choice> CHOICE =
       f -> new Choice(f.counter(Choice::epoch), f.text(Choice::master));
+
+  /** Without cluster ports it has format 1, which builds before level 9 read too. */
   public static final Layout<Hello> LAYOUT =
-      Layout.inFormat(
-          1,
-          f ->
-              new Hello(
-                  f.field(Hello::node, ClusterFields.NAME),
-                  f.oneOf(Hello::state, List.of(State.values())),
-                  f.text(Hello::host),
-                  f.field(Hello::plain, PORTS),
-                  f.field(Hello::tls, PORTS),
-                  f.field(Hello::choice, CHOICE)));
+      f -> {
+        int format = f.u8(hello -> hello.has(Ports::cluster) ? 2 : 1);
+        f.require(format == 1 || format == 2, "format");
+        Layout<Ports> ports = format == 1 ? PORTS : ALL_PORTS;
+        return new Hello(
+            f.field(Hello::node, ClusterFields.NAME),
+            f.oneOf(Hello::state, List.of(State.values())),
+            f.text(Hello::host),
+            f.field(Hello::plain, ports),
+            f.field(Hello::tls, ports),
+            f.field(Hello::choice, CHOICE));
+      };
 
   /** Whether clients should use a node. Ordinals are part of the format. */
   public enum State {
@@ -40,8 +47,13 @@ public record Hello(String node, State state, String host, Ports plain, Ports tl
   }
 
   /** The ports that clients are given; 0 = none. */
-  public record Ports(int redis, int sentinel) {
+  public record Ports(int redis, int sentinel, int cluster) {
     public static final Ports NONE = new Ports(0, 0);
+
+    /** Without a cluster port. */
+    public Ports(int redis, int sentinel) {
+      this(redis, sentinel, 0);
+    }
   }
 
   /** The node that was made the master in {@code epoch}. The greater of two choices wins. */
@@ -62,6 +74,11 @@ public record Hello(String node, State state, String host, Ports plain, Ports tl
 
   Ports ports(boolean encrypted) {
     return encrypted ? tls : plain;
+  }
+
+  /** Whether the node has any port of that {@code kind}. */
+  boolean has(ToIntFunction<Ports> kind) {
+    return kind.applyAsInt(plain) + kind.applyAsInt(tls) > 0;
   }
 
   boolean isAvailable() {

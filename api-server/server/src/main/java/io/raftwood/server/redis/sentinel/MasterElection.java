@@ -21,17 +21,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nodes' agreement on the master that their Sentinel ports name. One node decides, and its
- * choice spreads with the {@link Hello}s. Nothing is stored: every node serves every command, so a
- * wrong choice only costs forwarded requests. Thread-safe; no method blocks.
+ * The nodes' agreement on the master that their Sentinel and cluster ports name. One node decides,
+ * and its choice spreads with the {@link Hello}s. Nothing is stored: every node serves every
+ * command, so a wrong choice only costs forwarded requests. Thread-safe; no method blocks.
  */
 public final class MasterElection implements PeerService {
   private static final Logger LOG = LoggerFactory.getLogger(MasterElection.class);
+
+  /** More than the four kinds of ports that can name a node. */
+  private static final int READY_WEIGHT = 5;
 
   private final String self;
   private final long silenceNanos;
@@ -112,37 +114,46 @@ public final class MasterElection implements PeerService {
   }
 
   /**
-   * 0 for a node that cannot be the master; more if it is ready, and if all Sentinels can name it.
-   * Its zone decides among equals.
+   * 0 for a node that cannot be the master; more if it is ready, and with each kind of port that
+   * can name it. Its zone decides among equals.
    */
   private int fitness(Heard one) {
     Hello hello = one.hello();
-    if (isSilent(one) || !hello.isAvailable() || hello.plain().redis() + hello.tls().redis() == 0) {
+    if (isSilent(one) || !hello.isAvailable() || !hello.has(own -> own.redis() + own.cluster())) {
       return 0;
     }
-    boolean nameable =
-        Stream.of(false, true)
-            .allMatch(tls -> hello.ports(tls).redis() > 0 || !hasSentinelPort(tls));
-    int ability = 1 + (hello.state() == State.READY ? 2 : 0) + (nameable ? 1 : 0);
+    int named =
+        namedBy(hello, Ports::sentinel, Ports::redis)
+            + namedBy(hello, Ports::cluster, Ports::cluster);
+    int ability = 1 + (hello.state() == State.READY ? READY_WEIGHT : 0) + named;
     return ability * (PlacementCommand.PreferZones.ZONES_MAX + 1)
         - zoneRank.applyAsInt(hello.node());
   }
 
+  /** How many of the plain and the TLS ports that clients {@code ask} find what they name. */
+  private int namedBy(Hello hello, ToIntFunction<Ports> ask, ToIntFunction<Ports> named) {
+    int count = 0;
+    for (boolean tls : List.of(false, true)) {
+      boolean asked =
+          heard.values().stream().anyMatch(one -> ask.applyAsInt(one.hello().ports(tls)) > 0);
+      count += asked && named.applyAsInt(hello.ports(tls)) > 0 ? 1 : 0;
+    }
+    return count;
+  }
+
   private void adopt(Choice other) {
     if (other.compareTo(choice) > 0) {
-      if (!other.master().equals(choice.master()) && hasSentinelPort()) {
+      if (!other.master().equals(choice.master()) && isAskedFor()) {
         LOG.info("Sentinel: node '{}' is the master (epoch {})", other.master(), other.epoch());
       }
       choice = other;
     }
   }
 
-  private boolean hasSentinelPort() {
-    return hasSentinelPort(false) || hasSentinelPort(true);
-  }
-
-  private boolean hasSentinelPort(boolean encrypted) {
-    return heard.values().stream().anyMatch(one -> one.hello().ports(encrypted).sentinel() > 0);
+  /** Whether any node has a port that names the master. */
+  private boolean isAskedFor() {
+    return heard.values().stream()
+        .anyMatch(one -> one.hello().has(ports -> ports.sentinel() + ports.cluster()));
   }
 
   private boolean hearsMajority() {
@@ -185,11 +196,9 @@ public final class MasterElection implements PeerService {
     return choice.master().equals(self);
   }
 
-  /** Whether Sentinel ports name this node, and another one could take its place. */
+  /** Whether some ports name this node, and another one could take its place. */
   public synchronized boolean awaitsSuccessor() {
-    return isMaster()
-        && hasSentinelPort()
-        && heard.values().stream().anyMatch(one -> fitness(one) > 0);
+    return isMaster() && isAskedFor() && heard.values().stream().anyMatch(one -> fitness(one) > 0);
   }
 
   /**
@@ -199,16 +208,27 @@ public final class MasterElection implements PeerService {
    * @param reached the host at which the client has reached this node
    */
   public synchronized Optional<Topology> topology(boolean encrypted, String reached) {
+    return topologyOf(encrypted, reached, Ports::redis);
+  }
+
+  /** As {@link #topology}, with the cluster ports of the master and the replicas. */
+  public synchronized Optional<Topology> shard(boolean encrypted, String reached) {
+    return topologyOf(encrypted, reached, Ports::cluster);
+  }
+
+  private Optional<Topology> topologyOf(
+      boolean encrypted, String reached, ToIntFunction<Ports> data) {
     Heard master = heard.get(choice.master());
-    if (master == null || master.hello().ports(encrypted).redis() == 0 || !hearsMajority()) {
+    int port = master == null ? 0 : data.applyAsInt(master.hello().ports(encrypted));
+    if (port == 0 || !hearsMajority()) {
       return Optional.empty();
     }
-    Instance named = instance("master", master, master.hello().ports(encrypted).redis(), reached);
+    Instance named = instance("master", master, port, reached);
     List<Instance> replicas = new ArrayList<>();
     List<Instance> sentinels = new ArrayList<>();
     for (Heard one : heard.values()) {
       Ports ports = one.hello().ports(encrypted);
-      replicas.add(instance("slave", one, ports.redis(), reached));
+      replicas.add(instance("slave", one, data.applyAsInt(ports), reached));
       sentinels.add(instance("sentinel", one, ports.sentinel(), reached));
     }
     return Optional.of(

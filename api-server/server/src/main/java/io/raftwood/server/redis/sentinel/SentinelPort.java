@@ -5,7 +5,6 @@ import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
-import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.redis.command.ClientCommands;
 import io.raftwood.server.redis.command.LoginCommands;
 import io.raftwood.server.redis.command.ServerCommands;
@@ -66,7 +65,9 @@ public record SentinelPort(MasterElection election, String name) {
                     ofMaster("sentinels", now -> list(now, now.sentinels())),
                     ofMaster("ckquorum", SentinelPort::quorum),
                     command(
-                        "sentinel|myid", 2, (now, arguments) -> out -> out.bulk(id(now.self())))),
+                        "sentinel|myid",
+                        2,
+                        (now, arguments) -> out -> out.bulk(Topology.id(now.self())))),
                 command("role", 1, (now, arguments) -> this::role),
                 command("info", -1, (now, arguments) -> out -> out.text(info(now, version.get()))),
                 ClientCommands.ofSentinel()));
@@ -153,7 +154,7 @@ public record SentinelPort(MasterElection election, String name) {
     fields.put("name", now.nameOf(instance, name));
     fields.put("ip", instance.host());
     fields.put("port", instance.port());
-    fields.put("runid", id(instance.node()));
+    fields.put("runid", Topology.id(instance.node()));
     fields.put("flags", (instance.down() ? "s_down," : "") + instance.type());
     if (instance.equals(now.master())) {
       fields.put("role-reported", instance.type());
@@ -176,11 +177,6 @@ public record SentinelPort(MasterElection election, String name) {
         });
   }
 
-  /** Forty hex digits, as clients expect. */
-  private static String id(String node) {
-    return LockScript.digest(Bytes.utf8(node));
-  }
-
   private void role(ReplyWriter out) {
     out.array(2);
     out.bulk("sentinel");
@@ -195,7 +191,7 @@ public record SentinelPort(MasterElection election, String name) {
         "# Server",
         "redis_version:" + version,
         "redis_mode:sentinel",
-        "run_id:" + id(now.self()),
+        "run_id:" + Topology.id(now.self()),
         "",
         "# Sentinel",
         "sentinel_masters:1",

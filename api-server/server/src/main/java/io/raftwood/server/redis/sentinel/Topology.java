@@ -1,12 +1,14 @@
 package io.raftwood.server.redis.sentinel;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.syntax.LockScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a Sentinel port says at one moment.
+ * What a Sentinel port or a cluster port says at one moment.
  *
  * @param self the name of this node
  * @param quorum how many nodes a Sentinel has to hear, itself included
@@ -34,6 +36,11 @@ public record Topology(
           && node.equals(other.node)
           && address().equals(other.address());
     }
+  }
+
+  /** The ID of {@code node}: forty hex digits, as clients expect. */
+  public static String id(String node) {
+    return LockScript.digest(Bytes.utf8(node));
   }
 
   /** An event, and the channel on which it is published. */

@@ -1,5 +1,8 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.tls.CertificateNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -16,13 +19,36 @@ import javax.net.ssl.SSLSession;
  * @param address at which the client has reached it
  * @param bound the host that the port was opened on, as it is configured
  * @param tls the session, once the handshake is over
- * @param sentinel whether it is a Sentinel port, which has no data commands
  */
 public record LocalEndpoint(
-    InetSocketAddress address, String bound, Supplier<Optional<SSLSession>> tls, boolean sentinel) {
+    InetSocketAddress address, String bound, Supplier<Optional<SSLSession>> tls, PortMode mode) {
   /** Without TLS. */
   public static LocalEndpoint plain(InetSocketAddress address) {
-    return new LocalEndpoint(address, address.getHostString(), Optional::empty, false);
+    return new LocalEndpoint(
+        address, address.getHostString(), Optional::empty, PortMode.STANDALONE);
+  }
+
+  /** Whether it is a Sentinel port, which has no data commands. */
+  public boolean sentinel() {
+    return mode.equals(PortMode.SENTINEL);
+  }
+
+  /** Tells the split guard of a request at this port. */
+  public void count(CrossingCounter crossings, String name, RedisCommand command) {
+    if (mode.isCluster()) {
+      crossings.countBatched(name, command);
+    } else {
+      crossings.count(name, command);
+    }
+  }
+
+  /** The {@code options} of a request, as it has them at this port. */
+  public RequestOptions adapt(RequestOptions options) {
+    return mode.isCluster() ? options.asBatched() : options;
+  }
+
+  public PortMode.Replication replication() {
+    return mode.replication(this);
   }
 
   /**

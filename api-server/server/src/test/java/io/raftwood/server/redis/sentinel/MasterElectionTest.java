@@ -28,6 +28,7 @@ class MasterElectionTest {
   private final Set<String> isolated = new HashSet<>();
   private final Set<String> frozen = new HashSet<>();
   private final Set<String> plainOnly = new HashSet<>();
+  private final Set<String> withClusterPort = new HashSet<>();
   private final Set<String> farZone = new HashSet<>();
   private String leader = "n2";
   private Optional<String> sharedHost = Optional.empty();
@@ -57,7 +58,7 @@ class MasterElectionTest {
             name,
             states.get(name),
             sharedHost.orElse(name),
-            new Ports(6379, 26379),
+            new Ports(6379, 26379, withClusterPort.contains(name) ? 7000 : 0),
             plainOnly.contains(name) ? Ports.NONE : new Ports(6380, 26380),
             Choice.NONE);
     Hello hello =
@@ -103,6 +104,18 @@ class MasterElectionTest {
     Topology encrypted = nodes.get("n1").topology(true, "").orElseThrow();
     assertThat(encrypted.master().address()).isEqualTo("n2 6380");
     assertThat(encrypted.sentinels()).extracting(Instance::port).containsOnly(26380);
+  }
+
+  @Test
+  void theMasterHasAClusterPortOnceAnyNodeHasOne() {
+    withClusterPort.add("n3");
+    pass(1);
+    assertThat(masters()).containsOnly("n3");
+    withClusterPort.addAll(NAMES);
+    pass(1);
+    Topology shard = nodes.get("n1").shard(false, "").orElseThrow();
+    assertThat(shard.master().address()).isEqualTo("n3 7000");
+    assertThat(shard.replicas()).hasSize(2);
   }
 
   @Test
