@@ -1,4 +1,4 @@
-// go-redis, by Sentinel. WritingClients says how this is called.
+// go-redis, by Sentinel or as a cluster client. WritingClients says how this is called.
 package main
 
 import (
@@ -10,18 +10,33 @@ import (
 	"gopkg.in/redis.v5"
 )
 
-func main() {
-	var nodes []string
-	for _, port := range strings.Split(os.Getenv("SENTINELS"), ",") {
-		nodes = append(nodes, "127.0.0.1:"+port)
+func nodes(variable string) (all []string) {
+	for _, port := range strings.Split(os.Getenv(variable), ",") {
+		all = append(all, "127.0.0.1:"+port)
+	}
+	return all
+}
+
+func writer(name string) func(begun int64) error {
+	if strings.HasSuffix(name, "-cluster") {
+		client := redis.NewClusterClient(&redis.ClusterOptions{
+			Addrs: nodes("CLUSTER"), Password: "secret",
+			DialTimeout: 2 * time.Second, ReadTimeout: 5 * time.Second,
+		})
+		return func(begun int64) error { return client.SAdd(name, begun).Err() }
 	}
 	client := redis.NewFailoverClient(&redis.FailoverOptions{
-		MasterName: "mymaster", SentinelAddrs: nodes, Password: "secret",
+		MasterName: "mymaster", SentinelAddrs: nodes("SENTINELS"), Password: "secret",
 		DialTimeout: 2 * time.Second, ReadTimeout: 5 * time.Second,
 	})
-	for name := os.Args[1]; ; time.Sleep(100 * time.Millisecond) {
+	return func(int64) error { return client.Incr(name).Err() }
+}
+
+func main() {
+	name := os.Args[1]
+	for write := writer(name); ; time.Sleep(100 * time.Millisecond) {
 		begun, outcome := time.Now(), "ok"
-		if err := client.Incr(name).Err(); err != nil {
+		if err := write(begun.UnixMilli()); err != nil {
 			outcome = err.Error()
 		}
 		fmt.Println(name, begun.UnixMilli(), time.Now().UnixMilli(), outcome)

@@ -1,7 +1,8 @@
 // ioredis and node-redis. WritingClients says how this is called.
 const { setTimeout: pause } = require('node:timers/promises');
 
-const nodes = () => process.env.SENTINELS.split(',').map((port) => ({ host: '127.0.0.1', port: Number(port) }));
+const nodes = (ports = process.env.SENTINELS) =>
+  ports.split(',').map((port) => ({ host: '127.0.0.1', port: Number(port) }));
 const [username, password] = ['app', 'secret'];
 
 function ioredis() {
@@ -22,17 +23,41 @@ function nodeRedis({ createSentinel }) {
   }).on('error', console.error).connect();
 }
 
+function ioredisCluster() {
+  const { Cluster } = require('ioredis');
+  return new Cluster(nodes(process.env.CLUSTER), {
+    slotsRefreshInterval: 5000,
+    redisOptions: { username, password, connectTimeout: 2000, commandTimeout: 5000 },
+  }).on('error', console.error);
+}
+
+function nodeRedisCluster() {
+  const { createCluster } = require('redis');
+  return createCluster({
+    rootNodes: nodes(process.env.CLUSTER).map((socket) => ({ socket })),
+    topologyRefreshOnReconnectionAttemptStrategy: 1000,
+    defaults: {
+      username, password, pingInterval: 1000,
+      socket: { connectTimeout: 2000, socketTimeout: 5000, reconnectStrategy: () => 500 },
+    },
+  }).on('error', console.error).connect();
+}
+
 const clients = {
   ioredis,
   'node-redis': () => nodeRedis(require('redis')),
   'node-redis-5': () => nodeRedis(require('redis-5')),
+  'ioredis-cluster': ioredisCluster,
+  'node-redis-cluster': nodeRedisCluster,
 };
 
 process.argv.slice(2).forEach(async (name) => {
   const client = await clients[name]();
   for (;;) {
     const begun = Date.now();
-    const outcome = await client.incr(name).then(() => 'ok', String);
+    const add = client.sAdd ?? client.sadd;
+    const write = name.endsWith('-cluster') ? add.call(client, name, `${begun}`) : client.incr(name);
+    const outcome = await write.then(() => 'ok', String);
     console.log(`${name} ${begun} ${Date.now()} ${outcome}`);
     await pause(100);
   }

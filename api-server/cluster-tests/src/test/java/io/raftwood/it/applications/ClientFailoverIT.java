@@ -1,6 +1,7 @@
 package io.raftwood.it.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.Checkout;
@@ -12,6 +13,7 @@ import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.RaftRelays;
 import io.raftwood.it.TestSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +27,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,58 +66,104 @@ class ClientFailoverIT {
 
   private final List<Integer> redisPorts = FreePorts.take(NODES);
   private final List<Integer> sentinelPorts = FreePorts.take(NODES);
+  private final List<Integer> clusterPorts = FreePorts.take(NODES);
   private final Map<String, String> table = new LinkedHashMap<>();
 
   @TempDir Path directory;
 
+  /** The clients of a test. */
+  private interface Start {
+    void of(WritingClients clients) throws IOException;
+  }
+
   @Test
   void everyClientWorksAgainWhileItsNodeIsGone() throws Exception {
+    strikeAll(
+        true,
+        clients -> {
+          clients.startLibraries();
+          if (WritingClients.LARGE.isEmpty()) {
+            clients.startOneClusterClient();
+          }
+        });
+  }
+
+  /** The nodes have three data groups, and no Sentinel port. */
+  @Test
+  @Tag("release")
+  void everyClusterClientGoesOnAndLosesNothing() throws Exception {
+    assumeFalse(WritingClients.LARGE.isEmpty(), "needs the clients of .ci/release failover");
+    strikeAll(false, WritingClients::startClusterClients);
+  }
+
+  private void strikeAll(boolean sentinel, Start start) throws Exception {
     WritingClients.assumeInstalled();
     List<Integer> ports = FreePorts.take(2 * NODES);
     try (RaftRelays relays = new RaftRelays(ports);
-        ProcessCluster cluster = ProcessCluster.open(spec(relays), directory, ports);
-        WritingClients lasting = new WritingClients(directory, sentinelPorts, 0)) {
+        ProcessCluster cluster = ProcessCluster.open(spec(relays, sentinel), directory, ports);
+        WritingClients lasting = new WritingClients(directory, sentinelPorts, clusterPorts, 0)) {
       addUsers(cluster);
       if (!WritingClients.LARGE.isEmpty()) {
         // These live through all faults, and so need the nodes that have come back.
-        awaitMaster(cluster);
-        lasting.startLibraries();
+        awaitMaster(cluster, sentinel);
+        start.of(lasting);
       }
       for (Fault fault : Fault.values()) {
-        strike(fault, cluster, relays, lasting);
+        int node = awaitMaster(cluster, sentinel);
+        assertCheckPasses(clusterPorts.get((node + 1) % NODES));
+        // New clients meet each fault in the worst case: their node is also the first they ask.
+        int proxy = FreePorts.take(1).get(0);
+        try (WritingClients clients =
+            new WritingClients(
+                directory, from(node, sentinelPorts), from(node, clusterPorts), proxy)) {
+          if (sentinel) {
+            clients.startProxy(proxyConfiguration(cluster, node, proxy));
+          }
+          start.of(clients);
+          strike(fault, node, cluster, relays, clients, lasting);
+        }
+        heal(fault, node, cluster, relays);
       }
     } finally {
       say("seconds until a client works again (errors)");
-      say(cell("") + Stream.of(Fault.values()).map(f -> cell(f)).collect(Collectors.joining()));
-      table.forEach((client, row) -> say(cell(client) + row));
+      say(name("") + Stream.of(Fault.values()).map(f -> cell(f)).collect(Collectors.joining()));
+      table.forEach((client, row) -> say(name(client) + row));
     }
   }
 
-  /** New clients meet each fault in the worst case: their node is also their first Sentinel. */
+  private static List<Integer> from(int node, List<Integer> ports) {
+    List<Integer> rotated = new ArrayList<>(ports);
+    Collections.rotate(rotated, -node);
+    return rotated;
+  }
+
   private void strike(
-      Fault fault, ProcessCluster cluster, RaftRelays relays, WritingClients lasting)
+      Fault fault,
+      int node,
+      ProcessCluster cluster,
+      RaftRelays relays,
+      WritingClients clients,
+      WritingClients lasting)
       throws Exception {
-    int node = awaitMaster(cluster);
-    List<Integer> sentinels = new ArrayList<>(sentinelPorts);
-    Collections.rotate(sentinels, -node);
-    int proxy = FreePorts.take(1).get(0);
-    try (WritingClients clients = new WritingClients(directory, sentinels, proxy)) {
-      clients.startProxy(proxyConfiguration(cluster, node, proxy));
-      clients.startLibraries();
-      clients.awaitWorking();
-      lasting.awaitWorking();
-      long begun = System.currentTimeMillis();
-      switch (fault) {
-        case KILLED -> cluster.kill(node);
-        case FROZEN -> cluster.pause(node);
-        case CUT_OFF -> relays.isolate(node);
-        case STOPPED -> cluster.stop(node);
-      }
-      clients.awaitWorking();
-      lasting.awaitWorking();
-      clients.recoveries(begun).forEach((client, how) -> note(client, fault, how));
-      lasting.recoveries(begun).forEach((client, how) -> note(client + ", lasting", fault, how));
+    clients.awaitWorking();
+    lasting.awaitWorking();
+    long begun = System.currentTimeMillis();
+    switch (fault) {
+      case KILLED -> cluster.kill(node);
+      case FROZEN -> cluster.pause(node);
+      case CUT_OFF -> relays.isolate(node);
+      case STOPPED -> cluster.stop(node);
     }
+    clients.awaitWorking();
+    lasting.awaitWorking();
+    clients.recoveries(begun).forEach((client, how) -> note(client, fault, how));
+    lasting.recoveries(begun).forEach((client, how) -> note(client + ", lasting", fault, how));
+    clients.assertNothingLost(redisPorts.get((node + 1) % NODES));
+    lasting.assertNothingLost(redisPorts.get((node + 1) % NODES));
+  }
+
+  private static void heal(Fault fault, int node, ProcessCluster cluster, RaftRelays relays)
+      throws Exception {
     switch (fault) {
       case KILLED -> cluster.launch(node);
       case FROZEN -> cluster.resume(node);
@@ -123,12 +174,15 @@ class ClientFailoverIT {
     }
   }
 
-  private ClusterSpec spec(RaftRelays relays) throws IOException {
-    ClusterSpec spec = new ClusterSpec(NODES, 1, SETTINGS, Map.of(), false);
+  private ClusterSpec spec(RaftRelays relays, boolean sentinel) throws IOException {
+    ClusterSpec spec = new ClusterSpec(NODES, sentinel ? 1 : 3, SETTINGS, Map.of(), false);
     for (int i = 0; i < NODES; i++) {
       Map<String, String> environment = new HashMap<>(relays.environment(i, directory));
       environment.put("RAFTWOOD_REDIS_PORT", redisPorts.get(i).toString());
-      environment.put("RAFTWOOD_REDIS_SENTINEL_PORT", sentinelPorts.get(i).toString());
+      environment.put("RAFTWOOD_REDIS_CLUSTER_PORT", clusterPorts.get(i).toString());
+      if (sentinel) {
+        environment.put("RAFTWOOD_REDIS_SENTINEL_PORT", sentinelPorts.get(i).toString());
+      }
       spec = spec.withEnvironment(i, environment);
     }
     return spec;
@@ -153,29 +207,56 @@ class ClientFailoverIT {
   }
 
   /** Waits until all nodes are ready, miss no other, and name the same master; its number. */
-  private int awaitMaster(ProcessCluster cluster) {
+  private int awaitMaster(ProcessCluster cluster, boolean sentinel) {
     for (int i = 0; i < NODES; i++) {
       cluster.awaitReady(i);
     }
     Set<Integer> named = new HashSet<>();
     Await.until(
-        "the Sentinels agree",
+        "the nodes agree",
         LIMIT,
         () -> {
           named.clear();
-          for (int port : sentinelPorts) {
-            String replicas = RespClient.askOnce(port, "SENTINEL", "REPLICAS", "mymaster");
-            if (!replicas.startsWith("*2\r\n") || replicas.contains("s_down")) {
-              return false;
+          for (int i = 0; i < NODES; i++) {
+            named.add(masterOfShard(clusterPorts.get(i)));
+            if (sentinel) {
+              named.add(masterOfSentinel(sentinelPorts.get(i)));
             }
-            String master =
-                RespClient.askOnce(port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster");
-            named.add(Integer.valueOf(master.lines().toList().get(4)));
           }
-          return named.size() == 1;
+          return named.size() == 1 && !named.contains(-1);
         },
         cluster::logs);
-    return redisPorts.indexOf(named.iterator().next());
+    return named.iterator().next();
+  }
+
+  /** The master's number, or -1 if a node is missing. */
+  private int masterOfSentinel(int port) throws IOException {
+    String replicas = RespClient.askOnce(port, "SENTINEL", "REPLICAS", "mymaster");
+    if (!replicas.startsWith("*2\r\n") || replicas.contains("s_down")) {
+      return -1;
+    }
+    String master = RespClient.askOnce(port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster");
+    return redisPorts.indexOf(Integer.valueOf(master.lines().toList().get(4)));
+  }
+
+  private int masterOfShard(int port) throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      client.ask("AUTH", "app", "secret");
+      String nodes = client.ask("CLUSTER", "NODES");
+      Matcher master = Pattern.compile(":(\\d+)@0 (myself,)?master ").matcher(nodes);
+      return master.find() && nodes.split(" connected", -1).length == NODES + 1
+          ? clusterPorts.indexOf(Integer.valueOf(master.group(1)))
+          : -1;
+    }
+  }
+
+  private static void assertCheckPasses(int port) throws Exception {
+    String line = "redis-cli --user app --pass secret --cluster check 127.0.0.1:" + port;
+    Process check = new ProcessBuilder(line.split(" ")).redirectErrorStream(true).start();
+    String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(check.waitFor()).as(output).isZero();
+    assertThat(output)
+        .contains("2 additional replica(s)", "All nodes agree", "All 16384 slots covered");
   }
 
   /** The manual's, with node {@code first} in the place of n1, which gets the connections. */
@@ -202,8 +283,12 @@ class ClientFailoverIT {
         .forEach(error -> say(fault + ", " + client + ": " + error));
   }
 
+  private static String name(String client) {
+    return String.format(Locale.ROOT, "%-30s", client);
+  }
+
   private static String cell(Object text) {
-    return String.format(Locale.ROOT, "%-22s", text);
+    return String.format(Locale.ROOT, "%-14s", text);
   }
 
   private static void say(String line) {

@@ -3,6 +3,7 @@ package io.raftwood.it.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.Checkout;
 import io.raftwood.it.Await;
 import io.raftwood.it.PackagedProgram;
@@ -22,9 +23,10 @@ import java.util.stream.Collectors;
 /**
  * The programs of {@code test/redis-clients/failover}, whose clients have the manual's settings and
  * no retries beside those of their library. A program takes the names of clients as arguments, and
- * finds ports in {@code SENTINELS} and {@code PROXY}. Each client increments a key again and again
- * as the user {@code app} or {@code default}, and prints {@code NAME BEGUN ENDED OUTCOME}: the
- * times in milliseconds since the epoch, and {@code ok} or the error.
+ * finds ports in {@code SENTINELS}, {@code CLUSTER} and {@code PROXY}. Each client increments a key
+ * again and again as the user {@code app} or {@code default}, and prints {@code NAME BEGUN ENDED
+ * OUTCOME}: the times in milliseconds since the epoch, and {@code ok} or the error. A client whose
+ * name ends in {@code -cluster} adds {@code BEGUN} to the set {@code NAME} instead.
  */
 final class WritingClients implements AutoCloseable {
   /** Where {@code test/redis-clients/install} has put the large clients; empty = left out. */
@@ -55,13 +57,18 @@ final class WritingClients implements AutoCloseable {
   /** How long after a fault a client's last error or stall ended, and its errors. */
   record Recovery(Duration time, List<String> errors) {}
 
-  /** Starts nothing yet; {@code sentinels} are ports, in the order of the clients' lists. */
-  WritingClients(Path parent, List<Integer> sentinels, int proxy) throws IOException {
+  /**
+   * Starts nothing yet; {@code sentinels} and {@code cluster} are ports, in the order of the
+   * clients' lists.
+   */
+  WritingClients(Path parent, List<Integer> sentinels, List<Integer> cluster, int proxy)
+      throws IOException {
     directory = Files.createTempDirectory(parent, "clients");
     Path modules = LARGE.isEmpty() ? TOOLS.resolve("applications") : Path.of(LARGE);
     environment =
         Map.of(
             "SENTINELS", sentinels.stream().map(String::valueOf).collect(Collectors.joining(",")),
+            "CLUSTER", cluster.stream().map(String::valueOf).collect(Collectors.joining(",")),
             "PROXY", Integer.toString(proxy),
             "NODE_PATH", modules.resolve("node_modules").toString());
   }
@@ -92,6 +99,35 @@ final class WritingClients implements AutoCloseable {
       String jars = Files.readString(Path.of(LARGE, "class-path"));
       start(java(jars), "NettyWriters.java", "Lettuce", "Spring", "Redisson");
       logs.put("go-redis", run(List.of(LARGE + "/go-writer", "go-redis")));
+    }
+  }
+
+  /** Starts the cheapest cluster client. */
+  void startOneClusterClient() throws IOException {
+    start(List.of("node"), "writers.cjs", "ioredis-cluster");
+  }
+
+  /** Starts all cluster clients; needs the {@link #LARGE} ones. */
+  void startClusterClients() throws IOException {
+    startOneClusterClient();
+    start(List.of("node"), "writers.cjs", "node-redis-cluster");
+    start(List.of(LARGE + "/python/bin/python"), "writers.py", "redis-py-cluster");
+    start(java(System.getProperty("java.class.path")), "JedisWriter.java", "Jedis-cluster");
+    String jars = Files.readString(Path.of(LARGE, "class-path"));
+    start(java(jars), "NettyWriters.java", "Lettuce-cluster", "Redisson-cluster");
+    logs.put("go-redis-cluster", run(List.of(LARGE + "/go-writer", "go-redis-cluster")));
+  }
+
+  /** Checks that the Redis {@code port} has every write that a cluster client was confirmed. */
+  void assertNothingLost(int port) throws IOException {
+    for (String client :
+        logs.keySet().stream().filter(name -> name.endsWith("-cluster")).toList()) {
+      List<String> confirmed =
+          writes(client, 0).stream().filter(Write::ok).map(write -> "" + write.begun()).toList();
+      try (RespClient reader = new RespClient(port)) {
+        reader.ask("AUTH", "app", "secret");
+        assertThat(reader.ask("SMEMBERS", client).lines()).as(client).containsAll(confirmed);
+      }
     }
   }
 
