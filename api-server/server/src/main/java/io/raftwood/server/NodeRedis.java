@@ -87,6 +87,7 @@ final class NodeRedis {
     registerMetrics();
     survey(http.shared().access().check().oldPasswords());
     node.membership.alsoTick(endpoint.clients()::reviewUsers);
+    node.membership.alsoTick(service.libraryRepair(node.longQueries)::tick);
     node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(pubSub));
     node.membership.alsoTick(
         () -> endpoint.context().metrics().statistics().sample(System.nanoTime()));
@@ -97,7 +98,8 @@ final class NodeRedis {
             config.node().name(),
             name -> node.board.report(name, StatusBoard.FRESH).isPresent(),
             config.node().dataDir(),
-            node.disks.space()::spareBytes));
+            node.disks.space()::spareBytes,
+            node.levels::level));
     http.serveRedis(new RedisGateway(endpoint));
   }
 

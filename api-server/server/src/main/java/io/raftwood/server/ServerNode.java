@@ -14,6 +14,8 @@ import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.placement.GuardClient;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
+import io.raftwood.redis.store.LibraryRestores;
+import io.raftwood.redis.store.LibrarySpread;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.DivergenceAlarms;
@@ -146,7 +148,9 @@ public final class ServerNode implements AutoCloseable {
         new Backups(
             backups,
             new WriteHolds(new NodeBackups(node.replicas, node.cluster)),
-            new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES),
+            new LibraryRestores(
+                new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES),
+                new LibrarySpread(router, groups)),
             archives,
             new NodeBackupStatus(node, router)),
         router::bundle,

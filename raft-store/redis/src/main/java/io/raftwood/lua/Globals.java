@@ -20,6 +20,12 @@ public final class Globals {
     this.own = own;
   }
 
+  /** Freezes {@code table}, and makes it an error to read a field that it lacks. */
+  public static LuaTable strict(LuaTable table) {
+    table.setMetatable(METATABLE);
+    return table.freeze();
+  }
+
   Object get(String name, Budget budget) {
     Object value = own.get(name);
     if (value == null) {
@@ -46,8 +52,7 @@ public final class Globals {
       }
       new TreeMap<>(own).forEach(table::put);
       table.put(SELF, table);
-      table.setMetatable(METATABLE);
-      table.freeze();
+      strict(table);
     }
     return table;
   }

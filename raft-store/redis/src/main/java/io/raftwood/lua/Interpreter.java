@@ -20,13 +20,13 @@ public final class Interpreter {
   private static final int COMPILED_BYTES_PER_SOURCE_BYTE = 64;
   private static final int ADDRESS_BYTES = 48;
 
-  private final Globals globals;
   private final Budget budget;
   private final long seed;
   private final Object host;
   private final Operators operators;
 
   private final CallStack mainStack;
+  private Globals globals;
   private CallStack stack;
   private Coroutine running;
   private int nesting;
@@ -65,8 +65,14 @@ public final class Interpreter {
 
   /** Runs a chunk, and returns its first result. */
   public Object run(Chunk chunk) {
+    return run(globals, chunk.instantiate());
+  }
+
+  /** Runs a function with other globals, which stay, and returns its first result. */
+  public Object run(Globals next, Object function, Object... arguments) {
+    globals = next;
     try {
-      call(chunk.instantiate(), Values.NONE, 1);
+      call(function, arguments, 1);
       return stack.pop();
     } catch (LuaError error) {
       error.locate(stack);

@@ -52,7 +52,7 @@ public enum CommandFlag {
   BLOCKING,
   /** Scripts cannot call the command. */
   NO_SCRIPT,
-  /** The third argument is a payload of {@code DUMP}, which the receiving node decodes. */
+  /** An argument is a payload of {@code DUMP}, which the receiving node decodes. */
   DUMP_PAYLOAD,
   /**
    * The command runs a script. As a write it is the one step of a large transaction, and while
@@ -75,6 +75,11 @@ public enum CommandFlag {
 
   /** The command is sent to every data group. */
   ALL_GROUPS,
+  /**
+   * With {@link #ALL_GROUPS}: the first group decides, and the others copy its libraries. Those
+   * belong to all databases, so the user must have them all.
+   */
+  CHANGES_LIBRARIES,
   /**
    * The command loads a script or looks for one, and touches no key. It needs no role, but without
    * {@code write} nothing is stored. If a transaction cannot hold it, it is sent ahead.

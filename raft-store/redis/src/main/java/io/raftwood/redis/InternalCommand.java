@@ -7,8 +7,8 @@ import io.raftwood.raft.SlotRange;
 import java.util.List;
 
 /**
- * A generic command that nodes send for their blocked clients. Clients and scripts cannot call it.
- * It has one argument, which holds its fields.
+ * A generic command that nodes send for blocked clients, or to copy libraries. Clients and scripts
+ * cannot call it. It has one argument, which holds its fields.
  *
  * @param <T> its fields
  */
@@ -76,6 +76,22 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
   /** Asks for the owners, each followed by the number of its receipts. Its argument is empty. */
   public static final InternalCommand<Bytes> OWNERS =
       new InternalCommand<>("receipt.owners", ARGUMENT);
+
+  /** Asks for the version of a group's libraries. Its argument is empty. */
+  public static final InternalCommand<Bytes> LIBRARY_VERSION =
+      new InternalCommand<>("library.version", ARGUMENT);
+
+  /** Asks which libraries a group has. Its argument is empty. */
+  public static final InternalCommand<Bytes> LIBRARY_STOCK =
+      new InternalCommand<>("library.stock", ARGUMENT);
+
+  /** Asks what a group with this {@link #LIBRARY_STOCK} has to adopt; nil if it is not behind. */
+  public static final InternalCommand<Bytes> LIBRARY_FETCH =
+      new InternalCommand<>("library.fetch", ARGUMENT);
+
+  /** Takes a reply to {@link #LIBRARY_FETCH}; replies nil if the stock has shrunk since. */
+  public static final InternalCommand<Bytes> LIBRARY_ADOPT =
+      new InternalCommand<>("library.adopt", ARGUMENT);
 
   /** The reply to {@link #PROBE}, by its ordinal. */
   public enum Readiness {

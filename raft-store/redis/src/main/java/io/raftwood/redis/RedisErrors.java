@@ -8,6 +8,11 @@ public final class RedisErrors {
   public static final Error FORBIDDEN_FLUSHALL =
       new Error("NOPERM", "this user has no permissions to flush all databases: use FLUSHDB");
 
+  /** The reply to such a user who would change a library. */
+  public static final Error FORBIDDEN_LIBRARIES =
+      new Error(
+          "NOPERM", "this user has no permissions to change libraries, which all databases share");
+
   public static final Error FORBIDDEN_CHANNEL =
       new Error(
           "NOPERM", "this user has no permissions to access one of the channels used as arguments");

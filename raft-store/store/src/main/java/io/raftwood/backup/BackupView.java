@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param rule what places a name in a slot
  * @param restore the id of a restore that has begun in the group and not ended
  * @param redisAlone whether only Redis' clients have written keys of database 0
+ * @param libraries whether it is of the first group, and has libraries of functions
  */
 public record BackupView(
     String id,
@@ -24,4 +25,5 @@ public record BackupView(
     SlotRange slots,
     SlotRule rule,
     Optional<Bytes> restore,
-    boolean redisAlone) {}
+    boolean redisAlone,
+    boolean libraries) {}

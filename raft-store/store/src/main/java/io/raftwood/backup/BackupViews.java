@@ -3,6 +3,7 @@ package io.raftwood.backup;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
@@ -151,7 +152,10 @@ public final class BackupViews implements AutoCloseable {
         slots,
         source.rule(),
         RestoreMachine.mark(moment),
-        archives.stream().allMatch(archive -> archive.isRedisAlone(moment)));
+        archives.stream().allMatch(archive -> archive.isRedisAlone(moment)),
+        slots.contains(0)
+            && archives.stream()
+                .anyMatch(one -> one.family() == Family.REDIS.id() && one.count(moment) > 0));
   }
 
   private synchronized void keep(String id, Open view) {

@@ -173,7 +173,9 @@ public enum Feature {
   /** Nodes tell each other their cluster ports. */
   CLUSTER_PORT(9),
   /** The cluster map has the zones of nodes, and those in which leaders are preferred. */
-  ZONES(9);
+  ZONES(9),
+  /** Libraries of functions: {@code FUNCTION} and {@code FCALL}. */
+  FUNCTIONS(9);
 
   private final int level;
 

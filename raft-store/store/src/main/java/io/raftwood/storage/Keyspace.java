@@ -39,7 +39,7 @@ public enum Keyspace {
   OBJECT(14),
   /** Elements of objects: number of the object, place. */
   ELEMENT(15),
-  /** Texts of Lua scripts by SHA-1, and their order. */
+  /** Texts of Lua scripts by SHA-1, and their order; libraries of functions. */
   SCRIPT(16),
   /** Redis databases from 1: the number, then the key that the row has in database 0. */
   DATABASE(17),

@@ -2,6 +2,7 @@ package io.raftwood.cli.backup;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
@@ -10,6 +11,8 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
+import io.raftwood.redis.machine.script.LibraryArchive;
+import io.raftwood.redis.script.Library;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.MessageDigest;
@@ -137,6 +140,14 @@ final class BackupRestore {
     if (part.hasRecords() && counts.getLongValue("refused") > 0) {
       conflicts.suspect(payload);
     }
+    if (part.hasLibraries() && counts.getLongValue("refused") > 0) {
+      String name = Library.nameOf(LibraryArchive.text(ArchivePage.decodeItems(payload).get(0)));
+      session.warn(
+          "raftwood: the library "
+              + name
+              + " is not restored: those that clients have loaded here"
+              + " have one of its functions, or leave it no space");
+    }
     pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
   }
 
@@ -161,7 +172,7 @@ final class BackupRestore {
         refused
             + " items were not restored: "
             + (tables.isEmpty()
-                ? "a client created a table or tree of the same name during the restore"
+                ? "a client created a table, tree or function of the same name during the restore"
                 : "groups of the backup that are merged here have tables of the same name but different"
                     + " kinds. A new cluster with the slot ranges of the backup takes them all\n  "
                     + String.join("\n  ", tables)));

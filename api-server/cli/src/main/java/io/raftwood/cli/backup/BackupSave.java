@@ -11,12 +11,15 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
+import io.raftwood.raft.Family;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -142,6 +145,14 @@ final class BackupSave {
 
   private JSONObject read(String node, GroupReader reader, String group, BackupWriter writer)
       throws IOException {
+    List<Bytes> libraries = reader.libraries();
+    // No empty part, which earlier releases would not know. A restore sends each page by itself.
+    if (!libraries.isEmpty()) {
+      for (Bytes text : libraries) {
+        write(writer, group, new ArchivePage(List.of(LibraryArchive.item(text)), Optional.empty()));
+      }
+      writer.endPart(group, Family.REDIS.id());
+    }
     for (int family : Manifest.FAMILIES) {
       reader.readAsStored(family, page -> write(writer, group, page));
       writer.endPart(group, family);
@@ -168,10 +179,12 @@ final class BackupSave {
 
   private void report(String name, Manifest manifest, long bytes) {
     pace.end();
+    long libraries = manifest.items(Family.REDIS.id());
     out.printf(
         Locale.ROOT,
-        "saved %s and %s from %s to %s: %.1f MiB, %.1f s%n",
+        "saved %s%s and %s from %s to %s: %.1f MiB, %.1f s%n",
         Plural.of(manifest.items(Manifest.FAMILIES.get(0)), "record"),
+        libraries == 0 ? "" : ", " + libraries + (libraries == 1 ? " library" : " libraries"),
         Plural.of(manifest.items(Manifest.FAMILIES.get(1)), "tree item"),
         Plural.of(manifest.views().size(), "group"),
         name,

@@ -1,12 +1,15 @@
 package io.raftwood.cli.backup;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -82,6 +85,22 @@ public final class ClusterReader {
     } catch (SplitException e) {
       throw new CommandFailedException(ExitCode.UNAVAILABLE, e.getMessage());
     }
+  }
+
+  /** The texts of the cluster's libraries. */
+  public static List<Bytes> libraries(CommandSession session) {
+    ClusterSummary cluster = ClusterSummary.ask(session);
+    List<Bytes> texts = new ArrayList<>();
+    try {
+      readNow(
+          session,
+          cluster,
+          cluster.groups().get(0),
+          (node, reader) -> texts.addAll(reader.libraries()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return texts;
   }
 
   /** What a task throws to be run again, on new views. */

@@ -11,6 +11,9 @@ import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.raft.Family;
+import io.raftwood.redis.machine.script.LibraryArchive;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -72,6 +75,13 @@ public final class GroupReader implements AutoCloseable {
       sink.accept(page);
       place = page.next();
     }
+  }
+
+  /** The texts of the cluster's libraries, if this is the first group. */
+  public List<Bytes> libraries() {
+    return view.getBooleanValue("libraries")
+        ? firstPage(Family.REDIS.id()).items().stream().map(LibraryArchive::text).toList()
+        : List.of();
   }
 
   public ArchivePage firstPage(int family) {

@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  * @param parts the locations of the items, in file order
  */
 record Manifest(JSONObject json, List<Part> parts) {
-  /** The families in a backup, in the order in which they are restored. */
+  /** The families that a backup has of each group, in the order in which they are restored. */
   static final List<Integer> FAMILIES = List.of(1, 4);
 
   Manifest {
@@ -66,9 +67,13 @@ record Manifest(JSONObject json, List<Part> parts) {
       return family == FAMILIES.get(0);
     }
 
+    boolean hasLibraries() {
+      return family == Family.REDIS.id();
+    }
+
     /** The part's content, for messages. */
     String content() {
-      return hasRecords() ? "records" : "trees";
+      return hasLibraries() ? "libraries" : hasRecords() ? "records" : "trees";
     }
   }
 

@@ -35,12 +35,14 @@ public final class VerifiedBackup {
   }
 
   /** Gives each item to the consumer of its family, in file order. */
-  public void forEachItem(Consumer<Bytes> records, Consumer<Bytes> trees) throws IOException {
+  public void forEachItem(Consumer<Bytes> records, Consumer<Bytes> trees, Consumer<Bytes> libraries)
+      throws IOException {
     for (Manifest.Part part : manifest.parts()) {
+      Consumer<Bytes> other = part.hasLibraries() ? libraries : trees;
       reader.read(
           part,
           (page, count) ->
-              ArchivePage.decodeItems(page).forEach(part.hasRecords() ? records : trees));
+              ArchivePage.decodeItems(page).forEach(part.hasRecords() ? records : other));
     }
   }
 

@@ -11,12 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Applies the log to the cluster in rounds, each with one batch for each group. Methods throw
  * {@link CommandFailedException}. Not thread-safe.
+ *
+ * @param libraries takes the {@code FUNCTION} commands of a change, and its end. They need no order
+ *     with the writes: the source sends what a function has done, not its call
  */
-public record ChangeApplier(ClusterCalls cluster, FollowScope scope, GroupCheckpoints checkpoints) {
+public record ChangeApplier(
+    ClusterCalls cluster,
+    FollowScope scope,
+    GroupCheckpoints checkpoints,
+    ObjLongConsumer<List<List<Bytes>>> libraries) {
   /** Short enough that other writers of a group hardly wait. */
   private static final int ROUND_BYTES = 256 << 10;
 
@@ -35,6 +43,9 @@ public record ChangeApplier(ClusterCalls cluster, FollowScope scope, GroupCheckp
       } catch (CommandFailedException e) {
         batches.forEach(checkpoints::commit);
         throw e;
+      }
+      if (!change.functions().isEmpty()) {
+        libraries.accept(change.functions(), change.end());
       }
       reached = reader.position();
       if (!change.flushed().isEmpty()) {
@@ -75,7 +86,7 @@ public record ChangeApplier(ClusterCalls cluster, FollowScope scope, GroupCheckp
         (group, writes) ->
             batches
                 .computeIfAbsent(group, unused -> new ArrayList<>())
-                .add(new SourceChange(change.end(), change.name(), writes, Set.of())));
+                .add(new SourceChange(change.end(), change.name(), writes)));
   }
 
   /** No checkpoint passes a flush before all keys are gone, so an interrupted one is repeated. */
@@ -102,8 +113,7 @@ public record ChangeApplier(ClusterCalls cluster, FollowScope scope, GroupCheckp
               new SourceChange(
                   checkpoints.offset(group),
                   cause,
-                  List.of(SourceChange.Write.deleting(database, name)),
-                  Set.of()));
+                  List.of(SourceChange.Write.deleting(database, name))));
     }
     batches.forEach(checkpoints::commit);
   }

@@ -23,7 +23,7 @@ import java.util.Set;
 final class ChangeReader {
   /** What changes no key. Messages are for the source's subscribers. */
   private static final Set<String> IGNORED =
-      Set.of("ping", "replconf", "publish", "spublish", "script", "function");
+      Set.of("ping", "replconf", "publish", "spublish", "script");
 
   private final DataInputStream in;
   private final FollowScope scope;
@@ -52,6 +52,7 @@ final class ChangeReader {
     long limit = offset + ClusterCalls.REQUEST_BYTES_MAX;
     List<SourceChange.Write> writes = new ArrayList<>();
     Set<Integer> flushed = new HashSet<>();
+    List<List<Bytes>> functions = new ArrayList<>();
     String name = "";
     boolean open = false;
     do {
@@ -63,6 +64,7 @@ final class ChangeReader {
       switch (verb) {
         case "multi", "exec" -> open = verb.equals("multi");
         case "select" -> database = (int) Arguments.number(command.get(1));
+        case "function" -> functions.add(command);
         case "flushall" -> flushed.addAll(scope.databases().values());
         case "flushdb" ->
             Optional.ofNullable(scope.databases().get(database)).ifPresent(flushed::add);
@@ -72,7 +74,7 @@ final class ChangeReader {
     if (!flushed.isEmpty() && !writes.isEmpty()) {
       throw SourceChange.refusal(name, "", "it has both a flush and other writes");
     }
-    return new SourceChange(offset, name, writes, flushed);
+    return new SourceChange(offset, name, writes, flushed, functions);
   }
 
   private List<SourceChange.Write> writesOf(String verb, List<Bytes> command) {

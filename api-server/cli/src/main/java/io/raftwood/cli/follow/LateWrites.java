@@ -18,6 +18,7 @@ public record LateWrites(ChangeLog log, StreamPosition start, FollowScope scope)
       for (long end = log.end(); reader.position().offset() < end; ) {
         SourceChange change = reader.next();
         if (!change.flushed().isEmpty()
+            || !change.functions().isEmpty()
             || !change.writes().stream().allMatch(write -> DELETIONS.contains(write.verb()))) {
           return true;
         }

@@ -17,8 +17,14 @@ import java.util.Set;
  * @param end the replication offset after it
  * @param name for messages
  * @param flushed the databases that it empties; then it has no writes
+ * @param functions its {@code FUNCTION} commands
  */
-record SourceChange(long end, String name, List<Write> writes, Set<Integer> flushed) {
+record SourceChange(
+    long end, String name, List<Write> writes, Set<Integer> flushed, List<List<Bytes>> functions) {
+  SourceChange(long end, String name, List<Write> writes) {
+    this(end, name, writes, Set.of(), List.of());
+  }
+
   /** A command, whose name is in lower case. */
   record Write(int database, List<Bytes> arguments, List<DatabaseKey> keys) {
     static Write deleting(int database, Bytes key) {

@@ -205,6 +205,10 @@ public final class ExportCommand implements Callable<Integer> {
             if (revisions.add(reader.view().getLong("revision")) && revisions.size() > 1) {
               session.warn(MIXED);
             }
+            if (out.lines() == 0) {
+              reader.libraries().forEach(text -> out.line(ItemLines.ofLibrary(text)));
+              written |= out.lines() > 0;
+            }
             ExportFile.ResumePoint place = out.last(group.name()).orElse(from);
             if (place.family() == RECORDS) {
               reader.read(RECORDS, place.after(), page -> write(group.name(), RECORDS, page));

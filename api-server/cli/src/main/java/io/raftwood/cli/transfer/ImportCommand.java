@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.backup.BackupRefusals;
@@ -17,6 +18,7 @@ import io.raftwood.cli.transfer.cluster.ImportCounts;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.cluster.LibraryImport;
 import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.file.PartImport;
 import io.raftwood.cli.transfer.file.PartOptions;
@@ -41,12 +43,15 @@ import io.raftwood.cli.transfer.state.TransferState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -210,7 +215,8 @@ public final class ImportCommand implements Callable<Integer> {
           from.databases(address),
           destination -> {
             redis.connect(from, options.timeoutSeconds());
-            return new RedisImport(redis, session, destination, pace, from).run();
+            RedisImport keys = new RedisImport(redis, session, destination, pace, from);
+            return withLibraries(session, from.databases(address), keys::libraries, keys::run);
           });
     }
   }
@@ -253,6 +259,34 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
+  /** Imports or compares the libraries that {@code read} gives, and then the {@code keys}. */
+  private List<String> withLibraries(
+      CommandSession session,
+      DatabaseChoice choice,
+      Function<Consumer<String>, List<Bytes>> read,
+      Supplier<List<String>> keys) {
+    LibraryImport libraries = new LibraryImport(session);
+    List<Bytes> texts = read.apply(libraries.warn());
+    List<String> gaps = new ArrayList<>();
+    if (!texts.isEmpty() && from.selects(choice)) {
+      libraries.warn().accept(LibraryImport.SELECTED);
+    } else if (verify) {
+      gaps.addAll(libraries.differing(texts));
+    } else if (!texts.isEmpty()) {
+      ImportCounts counts = libraries.put(texts, overwrite);
+      spec.commandLine()
+          .getOut()
+          .println(
+              "libraries: "
+                  + counts.written()
+                  + " written, "
+                  + counts.kept()
+                  + " kept as they were");
+    }
+    gaps.addAll(keys.get());
+    return gaps;
+  }
+
   private void fromFile(CommandSession session, TransferProgress pace) throws IOException {
     try (ImportInput input = new ImportInput(file.orElseThrow(), streams.in())) {
       if (input.isRdb()) {
@@ -269,17 +303,17 @@ public final class ImportCommand implements Callable<Integer> {
       throws IOException {
     try (RdbFile rdb = new RdbFile(input, spoolDirectory())) {
       rdb.check(pace);
-      if (rdb.hasFunctions()) {
-        pace.end();
-        session.warn(
-            "raftwood: warning: the file's functions are not imported: Raftwood has no FCALL");
-      }
+      pace.end();
       importKeys(
           session,
           pace,
           from.databasesOfFile(),
           destination ->
-              new RdbImport(rdb, destination, pace, from.pattern(), millis -> millis).run());
+              withLibraries(
+                  session,
+                  from.databasesOfFile(),
+                  rdb::libraries,
+                  new RdbImport(rdb, destination, pace, from.pattern(), millis -> millis)::run));
     }
   }
 

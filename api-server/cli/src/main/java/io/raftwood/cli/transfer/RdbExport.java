@@ -63,7 +63,8 @@ final class RdbExport {
                 if (writer.needsNewerVersion()) {
                   raiseVersion();
                 }
-              });
+              },
+              writer::addLibrary);
       String leftOut = writer.finish(trees);
       out.done();
       pace.end();

@@ -97,7 +97,7 @@ class FollowIT {
     if (redis != null) {
       redis.close();
     }
-    send(raftwood, "FLUSHALL");
+    send(raftwood, "FLUSHALL", "FUNCTION FLUSH");
   }
 
   @ParameterizedTest
@@ -298,9 +298,9 @@ class FollowIT {
         .send(
             "CONFIG SET maxmemory 16mb maxmemory-policy volatile-lru",
             "SET lost v EX 9000",
-            "FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() end)\"");
+            "FUNCTION LOAD \"#!lua name=l\\nfor i = 1, 2e6 do end redis.register_function('f', redis.log)\"");
     follow(1, "--follow --allow-eviction");
-    assertThat(stopBy(ACROSS_GROUPS)).contains("may evict keys", "FCALL");
+    assertThat(stopBy(ACROSS_GROUPS)).contains("may evict keys", "library l is not imported");
     redis.send("CONFIG SET maxmemory 1", "PING", "CONFIG SET maxmemory 0", "SELECT 3", "SET k v");
     follower =
         CompletableFuture.supplyAsync(
@@ -315,10 +315,72 @@ class FollowIT {
     assertThat(follower.join())
         .contains(
             "may evict keys",
-            "FCALL",
+            "library l is not imported",
             "has evicted 1 key",
             "1 key of database 3",
             "still written to");
+  }
+
+  private static String load(String name, int result) {
+    return "FUNCTION LOAD REPLACE \"#!lua name=%s\\nredis.register_function('%s', function() return %d end)\""
+        .formatted(name, name, result);
+  }
+
+  /** What each of the functions a to d returns in the second group; a hyphen if it is missing. */
+  private static String functions() throws IOException {
+    StringBuilder results = new StringBuilder();
+    for (String name : List.of("a", "b", "c", "d")) {
+      String reply = RespClient.askOnce(raftwood, "FCALL", name, "1", "zz");
+      results.append(reply.charAt(reply.startsWith(":") ? 1 : 0));
+    }
+    return results.toString();
+  }
+
+  @Test
+  void itChangesOnlyTheLibrariesThatItHasBrought() throws IOException {
+    send(raftwood, load("a", 9), load("d", 9));
+    start(REDIS_8).send(load("a", 1), load("b", 1));
+    String dump = RespClient.askOnce(redis.port, "FUNCTION", "DUMP");
+    follow(1, ALL);
+    assertThat(functions()).isEqualTo("91-9");
+
+    redis.send(load("a", 2), load("b", 2), load("c", 2), "FUNCTION DELETE a");
+    assertThat(stopBy(ACROSS_GROUPS))
+        .contains("library a is not imported: the cluster has its own");
+    assertThat(functions()).isEqualTo("9229");
+
+    follow(0, ALL + " --cross-group-writes");
+    String payload = dump.substring(dump.indexOf('\n') + 1, dump.length() - 2);
+    RespClient.askOnce(redis.port, "FUNCTION", "RESTORE", payload, "FLUSH");
+    awaitApplied();
+    assertThat(functions()).isEqualTo("91-9");
+    redis.send("FUNCTION FLUSH", load("c", 3));
+    finishAndVerify();
+    follower.join();
+    assertThat(functions()).isEqualTo("9-39");
+  }
+
+  @Test
+  void onlyAnImportThatSelectsNothingBringsLibraries() throws IOException {
+    send(raftwood, load("a", 9));
+    start(VALKEY).send(load("a", 1), load("b", 1));
+
+    assertThat(redis.importing(0, "--match x*")).contains("functions are not imported");
+    follow(0, "--follow --to-database 7");
+    redis.send(load("c", 1), "FUNCTION DELETE a");
+    redis.importing(0, "--follow --finish --to-database 7");
+    redis.send(load("a", 1), "FUNCTION DELETE c");
+    assertThat(follower.join()).contains("functions are not imported");
+    assertThat(functions()).isEqualTo("9---");
+    assertThat(redis.importing(0, "--all-databases")).contains("libraries: 1 written, 1 kept");
+    assertThat(functions()).isEqualTo("91--");
+    redis.importing(0, "--overwrite");
+    assertThat(functions()).isEqualTo("11--");
+
+    String large = "#!lua name=c\nredis.register_function('c', redis.log)" + " ".repeat(1 << 20);
+    RespClient.askOnce(redis.port, "FUNCTION", "LOAD", large);
+    assertThat(redis.importing(0, "--all-databases"))
+        .contains("is not imported: a library has at most");
   }
 
   @Test

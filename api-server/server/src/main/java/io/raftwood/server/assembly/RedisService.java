@@ -18,6 +18,7 @@ import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.KeyedWrites;
+import io.raftwood.redis.store.LibraryRepair;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.redis.tracking.Invalidator;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /** A Redis endpoint and what is behind it: store, blocking calls, pub/sub and tracking. */
 public final class RedisService {
@@ -81,6 +83,16 @@ public final class RedisService {
 
   public PubSub pubSub() {
     return pubSub;
+  }
+
+  /** The task that completes interrupted changes of libraries, on {@code executor}. */
+  public LibraryRepair libraryRepair(Executor executor) {
+    return new LibraryRepair(
+        host.router(),
+        groups,
+        group -> host.replicas().apply(group).filter(RaftGroup::leads).isPresent(),
+        host.level(),
+        executor);
   }
 
   private BlockingHost blockingHost() {

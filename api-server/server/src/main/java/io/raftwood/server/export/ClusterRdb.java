@@ -3,10 +3,12 @@ package io.raftwood.server.export;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
 import io.raftwood.server.redis.command.SyncCommands;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * @param self this node's name
  * @param isUp whether a node is heard from
  * @param spareBytes what the disk of {@code spoolDirectory} takes before writes are rejected
+ * @param level the cluster's feature level
  */
 public record ClusterRdb(
     PeerTransport transport,
@@ -38,7 +42,8 @@ public record ClusterRdb(
     String self,
     Predicate<String> isUp,
     Path spoolDirectory,
-    LongSupplier spareBytes)
+    LongSupplier spareBytes,
+    IntSupplier level)
     implements SyncCommands.Source {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterRdb.class);
 
@@ -84,6 +89,14 @@ public record ClusterRdb(
 
   private String write(
       ClusterViews views, List<ClusterViews.Open> groups, RdbWriter writer, Runnable afterPage) {
+    for (ClusterViews.Open group : groups) {
+      if (group.group().firstSlot() == 0 && Feature.FUNCTIONS.isEnabledAt(level.getAsInt())) {
+        views
+            .page(group, Family.REDIS.id(), Bytes.EMPTY)
+            .items()
+            .forEach(item -> writer.addLibrary(LibraryArchive.text(item)));
+      }
+    }
     boolean trees = false;
     for (ClusterViews.Open group : groups) {
       Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);

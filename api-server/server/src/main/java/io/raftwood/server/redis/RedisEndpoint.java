@@ -197,6 +197,9 @@ public final class RedisEndpoint {
             false,
             LocalCommand.of("script|load", 3, scripts::loadWithoutStoring),
             LocalCommand.of("script|kill", 2, RedisEndpoint::killScript)));
+    own.add(
+        Subcommands.of(
+            "function", false, LocalCommand.of("function|kill", 2, RedisEndpoint::killScript)));
     return own;
   }
 

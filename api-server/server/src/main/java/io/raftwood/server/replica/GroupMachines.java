@@ -22,6 +22,7 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.redis.machine.FlushMachine;
 import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.pubsub.Holder;
 import io.raftwood.redis.pubsub.machine.SubscriptionMachine;
 import io.raftwood.redis.pubsub.machine.SubscriptionPurger;
@@ -47,7 +48,8 @@ public record GroupMachines(
     Predicate<Holder> isGone,
     Function<String, RedisMachine> redis) {
   /** The backup formats of the data in data groups. */
-  public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
+  public static final List<Archive> ARCHIVES =
+      List.of(new RecordArchive(), new TreeArchive(), new LibraryArchive());
 
   private static final List<RowSweep> TRIMS = List.of(RedisMachine.TRIM, TreeMachine.TRIM);
 

@@ -51,6 +51,7 @@ class DatabaseIsolationTest {
               + "l l left left,l l left left 0,e 1 1 1 1,z 1 1 1 km,z 1 1 km,h fields 1 1,"
               + "h 1 fields 1 1,h fields 1 1 1,streams e 0,group g c streams e >,return(1) 0,"
               + "encoding s,out z frommember 1 byradius 1 km,"
+              + "\"#!lua\\x20name=l\\n\","
               + "0".repeat(40)
               + " 0");
 
@@ -168,7 +169,7 @@ class DatabaseIsolationTest {
   @Test
   void everyCommandOnKeysIsRefusedBeforeSelect() throws IOException {
     for (CommandSignature form : CommandTable.forms()) {
-      if (!form.name().matches("s?publish|(pubsub|script)\\|.*")) {
+      if (!form.name().matches("s?publish|(pubsub|script)\\|.*|function\\|(list|dump|stats)")) {
         List<String> replies = exchange(LOGIN + each(requests(form), "@")).lines().toList();
         assertThat(replies.subList(1, replies.size() - 1))
             .as(form.name())

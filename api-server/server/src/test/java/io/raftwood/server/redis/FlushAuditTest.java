@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The audit log's lines for each way to flush. */
+/** The audit log's lines for each way to flush, and to change libraries. */
 class FlushAuditTest {
   private static final String HIDDEN =
       "EVAL \"redis.call('select',2) redis.pcall(ARGV[1]) return 7\" 0 ";
@@ -86,6 +86,34 @@ class FlushAuditTest {
         .isEqualTo("2 flushdb forbidden reader");
     assertThat(run("reader", SCRIPT)).isEqualTo("1 eval forbidden reader");
     assertThat(run("nobody", "FLUSHDB")).isEqualTo("0 flushdb unauthorized");
+  }
+
+  @Test
+  void changesOfLibrariesAreLoggedAndNeedAllDatabases() throws IOException {
+    serve(new InMemoryRedis());
+    String load =
+        "FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() return 7 end)\"";
+
+    assertThat(run("root", load, load))
+        .isEqualTo("function-load l ok root; function-load l refused root");
+    assertThat(run("shop", load)).isEqualTo("function-load l forbidden shop");
+    assertThat(lastReply).startsWith("-NOPERM this user has no permissions to change libraries");
+    assertThat(
+            run(
+                "shop",
+                "MULTI",
+                "FUNCTION DELETE l",
+                "EXEC",
+                "FUNCTION FLUSH",
+                "FUNCTION RESTORE x"))
+        .isEqualTo(
+            "function-delete l forbidden shop; function-flush forbidden shop;"
+                + " function-restore forbidden shop");
+    assertThat(run("reader", "FUNCTION FLUSH")).isEqualTo("function-flush forbidden reader");
+    assertThat(run("shop", "FUNCTION LIST", "FCALL f 0")).isEmpty();
+    assertThat(lastReply).startsWith(":7");
+    assertThat(run("root", "MULTI", "FLUSHDB", "FUNCTION DELETE l", "EXEC", "FUNCTION FLUSH"))
+        .isEqualTo("1 exec ok root data-0; function-delete l ok root; function-flush ok root");
   }
 
   @Test

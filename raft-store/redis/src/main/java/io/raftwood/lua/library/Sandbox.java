@@ -28,8 +28,16 @@ public final class Sandbox {
    */
   public static Object run(
       Chunk chunk, Map<String, Object> globals, Budget budget, long seed, Object host) {
-    return new Interpreter(new Globals(LIBRARIES, globals), STRING_METATABLE, budget, seed, host)
-        .run(chunk);
+    return interpreter(withLibraries(globals), budget, seed, host).run(chunk);
+  }
+
+  /** For a run in several steps, or without the libraries. */
+  public static Interpreter interpreter(Globals globals, Budget budget, long seed, Object host) {
+    return new Interpreter(globals, STRING_METATABLE, budget, seed, host);
+  }
+
+  public static Globals withLibraries(Map<String, Object> own) {
+    return new Globals(LIBRARIES, own);
   }
 
   private static LuaTable libraries() {

@@ -26,6 +26,9 @@ import io.raftwood.redis.machine.key.SortCommand;
 import io.raftwood.redis.machine.list.ListEdits;
 import io.raftwood.redis.machine.list.ListReads;
 import io.raftwood.redis.machine.list.QueueCommands;
+import io.raftwood.redis.machine.script.FunctionCalls;
+import io.raftwood.redis.machine.script.FunctionCommands;
+import io.raftwood.redis.machine.script.LibraryCopies;
 import io.raftwood.redis.machine.script.ScriptingCommands;
 import io.raftwood.redis.machine.stream.ClaimCommands;
 import io.raftwood.redis.machine.stream.PendingCommands;
@@ -81,13 +84,16 @@ public final class CommandTable {
               DatabaseCommands.ALL,
               PubSubCommands.ALL,
               ScriptingCommands.ALL,
+              FunctionCalls.ALL,
+              FunctionCommands.ALL,
               MemoryCommands.ALL)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 
   /** Kept separate, so that neither clients nor scripts can call these commands. */
   private static final Map<String, CommandSpec> INTERNAL =
-      Stream.concat(ReceiptCommands.ALL.stream(), WaitQueries.ALL.stream())
+      Stream.of(ReceiptCommands.ALL, WaitQueries.ALL, LibraryCopies.ALL)
+          .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 
   private static final Set<String> WITH_SUBCOMMANDS =

@@ -5,9 +5,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.script.Library;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -42,6 +45,48 @@ public final class DumpPayload {
     }
   }
 
+  /** The payload of {@code FUNCTION DUMP}. */
+  public static Bytes ofLibraries(List<Bytes> texts) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    texts.forEach(text -> new RdbOutput(out).u8(RdbCodes.FUNCTION).string(text));
+    return sealed(out, RdbVersion.COMMON);
+  }
+
+  /** Like {@link #decode}, for the texts in a payload of {@code FUNCTION DUMP}. */
+  public static List<Bytes> libraries(Bytes payload, LongConsumer growth) {
+    RdbInput in = RdbInput.of(payload, checkedEnd(payload), length -> {});
+    List<Bytes> texts = new ArrayList<>();
+    long weight = 0;
+    try {
+      while (in.remaining() > 0) {
+        if (in.u8() != RdbCodes.FUNCTION) {
+          throw RedisSyntaxException.of("given type is not a function");
+        }
+        RdbInput text = in.openString();
+        weight += Math.min(text.remaining(), Library.TOTAL_BYTES_MAX) + Library.OVERHEAD_BYTES;
+        if (weight > Library.TOTAL_BYTES_MAX) {
+          throw new RedisSyntaxException(Library.TOO_LARGE);
+        }
+        growth.accept(text.remaining());
+        texts.add(text.bytes(text.remaining(), Library.TOTAL_BYTES_MAX).orElseThrow());
+      }
+      return texts;
+    } catch (MalformedBytesException e) {
+      throw new RedisSyntaxException(RestoredValue.BAD_FORMAT);
+    }
+  }
+
+  /** Where the footer begins. */
+  private static int checkedEnd(Bytes payload) {
+    byte[] bytes = payload.unsafeArray();
+    int end = bytes.length - FOOTER_BYTES;
+    int summed = end + Short.BYTES;
+    if (end < 0 || little(bytes).getLong(summed) != Crc64.update(0, bytes, 0, summed)) {
+      throw RedisSyntaxException.of("DUMP payload version or checksum are wrong");
+    }
+    return end;
+  }
+
   private static Bytes sealed(ByteArrayOutputStream value, RdbVersion version) {
     new RdbOutput(value).u8(version.number).u8(0).little(0);
     byte[] payload = value.toByteArray();
@@ -62,11 +107,7 @@ public final class DumpPayload {
    */
   public static Bytes decode(Bytes payload, LongConsumer growth) {
     byte[] bytes = payload.unsafeArray();
-    int end = bytes.length - FOOTER_BYTES;
-    int summed = end + Short.BYTES;
-    if (end < 0 || little(bytes).getLong(summed) != Crc64.update(0, bytes, 0, summed)) {
-      throw RedisSyntaxException.of("DUMP payload version or checksum are wrong");
-    }
+    int end = checkedEnd(payload);
     Decoding decoding = new Decoding(growth);
     RdbInput in = RdbInput.of(payload, end, decoding::expand);
     try (ValueReader reader = new ValueReader(in, little(bytes).getChar(end), Optional.empty())) {

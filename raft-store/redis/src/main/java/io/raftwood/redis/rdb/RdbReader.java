@@ -4,10 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.script.Library;
+import io.raftwood.redis.script.Script;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,10 +37,12 @@ public final class RdbReader implements AutoCloseable {
   private final RdbInput in;
   private final int version;
   private final ValueReader values;
+  private final List<Bytes> libraries = new ArrayList<>();
   private Optional<ValueReader.Encoding> unread = Optional.empty();
   private int database;
   private long expiryMillis;
-  private long functions;
+  private long libraryBytes;
+  private boolean lacksLibraries;
   private long checksum;
   private boolean partOfAof;
 
@@ -96,16 +102,23 @@ public final class RdbReader implements AutoCloseable {
       case RdbCodes.EXPIRY_SECONDS -> expiryMillis = Math.max(1, 1000 * in.little(Integer.BYTES));
 
       case RdbCodes.AUX -> readAux(auxText(), auxText());
-      case RdbCodes.FUNCTION -> {
-        functions++;
-        in.skipString();
-      }
+      case RdbCodes.FUNCTION -> readLibrary();
       case RdbCodes.MODULE_DATA -> ForeignData.skipModuleValue(in);
       case RdbCodes.SLOT_SIZES -> in.skipNumbers(3);
       case RdbCodes.DATABASE_SIZES -> in.skipNumbers(2);
       case RdbCodes.IDLE_TIME -> in.skipNumbers(1);
       case RdbCodes.FREQUENCY -> in.skip(1);
       default -> throw new MalformedBytesException("opcode " + opcode + " is unknown");
+    }
+  }
+
+  private void readLibrary() {
+    Optional<Bytes> text = in.string(Script.MAX_BYTES);
+    libraryBytes += text.map(one -> one.length() + Library.OVERHEAD_BYTES).orElse(0);
+    if (text.isPresent() && libraryBytes <= Library.TOTAL_BYTES_MAX) {
+      libraries.add(text.get());
+    } else {
+      lacksLibraries = true;
     }
   }
 
@@ -135,9 +148,14 @@ public final class RdbReader implements AutoCloseable {
     return checksum;
   }
 
-  /** How many libraries of functions were skipped. */
-  public long functions() {
-    return functions;
+  /** The texts of the libraries of functions so far. */
+  public List<Bytes> libraries() {
+    return List.copyOf(libraries);
+  }
+
+  /** Whether a library was skipped, because it or all together exceed their limit. */
+  public boolean lacksLibraries() {
+    return lacksLibraries;
   }
 
   /** Whether this is the beginning of an append-only file; known after the first {@link #next}. */

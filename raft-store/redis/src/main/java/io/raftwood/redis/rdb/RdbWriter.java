@@ -42,6 +42,11 @@ public final class RdbWriter implements AutoCloseable {
     this.out = new RdbOutput(new Summed(stream)).raw(Bytes.utf8(version.header));
   }
 
+  /** Adds a library of functions; before any item. */
+  public void addLibrary(Bytes text) {
+    out.u8(RdbCodes.FUNCTION).string(text);
+  }
+
   /** Adds an item of the family of records, unless it has expired by {@code clockMillis}. */
   public void add(Bytes encoded, long clockMillis) {
     DatabaseItem item = DatabaseItem.decode(encoded);

@@ -3,6 +3,7 @@ package io.raftwood.redis.script;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.lua.Arguments;
 import io.raftwood.lua.Budget;
+import io.raftwood.lua.Globals;
 import io.raftwood.lua.LuaError;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Numbers;
@@ -13,6 +14,8 @@ import io.raftwood.redis.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -20,12 +23,24 @@ import org.slf4j.LoggerFactory;
 
 /** The global {@code redis} of scripts. What its functions charge is part of the log's format. */
 final class RedisLibrary {
-  static final Map<RedisVersion, LuaTable> TABLES =
-      Stream.of(RedisVersion.values())
-          .collect(Collectors.toUnmodifiableMap(version -> version, RedisLibrary::table));
+  static final Object[] NOTHING = {};
+  static final Map<RedisVersion, LuaTable> TABLES = byVersion(version -> table(version).freeze());
+
+  /** Functions lack the debugger, and what only scripts of Redis 3 needed. */
+  static final Map<RedisVersion, LuaTable> OF_FUNCTIONS =
+      byVersion(
+          version ->
+              only(version, name -> !name.matches("replicate_commands|breakpoint|debug")).freeze());
+
+  /** For the top level of a library. */
+  static final Map<RedisVersion, LuaTable> OF_TOP_LEVEL =
+      byVersion(
+          version ->
+              Globals.strict(
+                  only(version, name -> name.matches("log|LOG_.*|REDIS_VERSION.*"))
+                      .define("register_function", Registrations::register)));
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
-  private static final Object[] NOTHING = {};
   private static final int CALL_STEPS = 20;
   private static final int ARGUMENT_STEPS = 5;
   private static final int BYTES_PER_STEP = 16;
@@ -36,6 +51,22 @@ final class RedisLibrary {
       "Please specify at least one argument for this redis lib call";
 
   private RedisLibrary() {}
+
+  private static Map<RedisVersion, LuaTable> byVersion(Function<RedisVersion, LuaTable> table) {
+    return Stream.of(RedisVersion.values())
+        .collect(Collectors.toUnmodifiableMap(version -> version, table));
+  }
+
+  private static LuaTable only(RedisVersion version, Predicate<String> wanted) {
+    LuaTable all = table(version);
+    LuaTable some = new LuaTable(Budget.unlimited());
+    for (LuaTable.Entry entry = all.next(null); entry != null; entry = all.next(entry.key())) {
+      if (wanted.test((String) entry.key())) {
+        some.put(entry.key(), entry.value());
+      }
+    }
+    return some;
+  }
 
   private static LuaTable table(RedisVersion version) {
     LuaTable redis =
@@ -61,7 +92,7 @@ final class RedisLibrary {
     redis.put("REPL_SLAVE", redis.get("REPL_REPLICA"));
     redis.put("REDIS_VERSION", version.text());
     redis.put("REDIS_VERSION_NUM", (double) version.number());
-    return redis.freeze();
+    return redis;
   }
 
   private static ScriptRun run(Arguments arguments) {
@@ -157,7 +188,7 @@ final class RedisLibrary {
     if (arguments.count() != 1) {
       throw failure(arguments, "wrong number of arguments");
     }
-    String given = run(arguments).text(arguments.get(1));
+    String given = ScriptRun.text(arguments.budget(), arguments.get(1));
     String text = given == null ? "" : given;
     arguments.budget().step(CALL_STEPS + text.length() / BYTES_PER_STEP);
     return arguments.budget().string(Script.sha1(Bytes.wrap(Values.bytes(text))).toHex());
@@ -177,7 +208,7 @@ final class RedisLibrary {
     }
     List<String> parts = new ArrayList<>();
     for (int position = 2; position <= arguments.count(); position++) {
-      String text = run(arguments).text(arguments.get(position));
+      String text = ScriptRun.text(arguments.budget(), arguments.get(position));
       if (text != null) {
         arguments.budget().step(CALL_STEPS + text.length());
         parts.add(text);
@@ -229,7 +260,7 @@ final class RedisLibrary {
     return ReplyToLua.table(arguments.budget(), "err", "ERR " + message);
   }
 
-  private static LuaError failure(Arguments arguments, String message) {
+  static LuaError failure(Arguments arguments, String message) {
     return new LuaError(errorTable(arguments, message));
   }
 }

@@ -8,10 +8,9 @@ import io.raftwood.redis.RedisSyntaxException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
-import java.util.Set;
 
 /**
- * A compiled script. Immutable.
+ * A compiled script or library. Immutable.
  *
  * @param sha the SHA-1 of its text, by which clients name it
  * @param access what its shebang line declares
@@ -20,11 +19,14 @@ public record Script(Bytes sha, Chunk chunk, Access access) {
   public static final int MAX_BYTES = Chunk.MAX_SOURCE_BYTES;
 
   private static final String FLAGS_OPTION = "flags=";
-  private static final String NO_WRITES = "no-writes";
+  static final String NO_WRITES = "no-writes";
 
-  /** Only {@code no-writes} has an effect; the others concern states that a node does not have. */
-  private static final Set<String> FLAGS =
-      Set.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
+  /**
+   * Only {@code no-writes} has an effect; the others concern states that a node does not have. The
+   * order is part of the format.
+   */
+  static final List<String> FLAGS =
+      List.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
   /** Whether a script says that it writes. */
   public enum Access {
@@ -91,7 +93,7 @@ public record Script(Bytes sha, Chunk chunk, Access access) {
   }
 
   /** The message may quote the script, and has to fit the result of a plain command. */
-  private static RedisSyntaxException invalid(String message) {
+  static RedisSyntaxException invalid(String message) {
     return new RedisSyntaxException(LuaToReply.error(LuaToReply.line("ERR " + message)));
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.memory.MemoryPlan;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +28,11 @@ public final class ScriptCache {
    * @throws io.raftwood.redis.RedisSyntaxException when it is no valid script
    */
   public Script compile(Bytes sha, Supplier<Bytes> source) {
+    return compile(sha, source, text -> Script.compile(sha, text));
+  }
+
+  /** The same for a text that {@code compiler} turns into a script with the key {@code sha}. */
+  public Script compile(Bytes sha, Supplier<Bytes> source, Function<Bytes, Script> compiler) {
     Script script;
     synchronized (this) {
       script = scripts.get(sha);
@@ -34,7 +40,7 @@ public final class ScriptCache {
     if (script == null) {
       Bytes text = source.get();
       MemoryMeter.use((long) Chunk.TOKEN_HEAP_BYTES * text.length());
-      script = Script.compile(sha, text);
+      script = compiler.apply(text);
       if (weight(script) <= MAX_BYTES) {
         add(script);
       }

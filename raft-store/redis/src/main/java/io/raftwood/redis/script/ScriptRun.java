@@ -2,6 +2,9 @@ package io.raftwood.redis.script;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.lua.Budget;
+import io.raftwood.lua.Chunk;
+import io.raftwood.lua.Globals;
+import io.raftwood.lua.Interpreter;
 import io.raftwood.lua.LuaError;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Values;
@@ -11,6 +14,7 @@ import io.raftwood.redis.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** One execution of a script. For one thread. */
 public final class ScriptRun {
@@ -53,12 +57,33 @@ public final class ScriptRun {
             strings(arguments),
             "redis",
             RedisLibrary.TABLES.get(host.version()));
+    return reply(
+        () -> Sandbox.run(script.chunk(), globals, budget, seed, this), () -> script.sha().toHex());
+  }
+
+  /** Like {@link #run}, for the top level of {@code library} and then one of its functions. */
+  public RedisReply call(
+      Chunk library, String function, List<Bytes> keys, List<Bytes> arguments, long seed) {
+    Interpreter lua = Registrations.interpreter(host.version(), budget, seed, this);
+    Globals globals =
+        Sandbox.withLibraries(Map.of("redis", RedisLibrary.OF_FUNCTIONS.get(host.version())));
+    return reply(
+        () ->
+            lua.run(
+                globals,
+                Registrations.callback(lua, library, function),
+                strings(keys),
+                strings(arguments)),
+        () -> function);
+  }
+
+  private RedisReply reply(Supplier<Object> run, Supplier<String> name) {
     try {
-      Object result = Sandbox.run(script.chunk(), globals, budget, seed, this);
+      Object result = run.get();
       return new LuaToReply(budget, resp3, maxReplyBytes).convert(result);
     } catch (LuaError e) {
-      String origin = " script: " + script.sha().toHex() + ", on " + e.chunkName() + ":" + e.line();
-      return LuaToReply.error(LuaToReply.line(message(e.value())) + origin + ".");
+      String origin = " script: " + name.get() + ", on " + e.chunkName() + ":" + e.line();
+      return LuaToReply.error(LuaToReply.line(message(budget, e.value())) + origin + ".");
     }
   }
 
@@ -68,20 +93,20 @@ public final class ScriptRun {
     return LuaTable.of(budget, strings);
   }
 
-  private String message(Object error) {
+  static String message(Budget budget, Object error) {
     if (error instanceof LuaTable table) {
-      String text = text(table.get("err"));
+      String text = text(budget, table.get("err"));
       return text == null ? "ERR unknown error" : text;
     }
     if (error instanceof Boolean) {
       return "ERR " + error;
     }
-    String text = text(error);
+    String text = text(budget, error);
     return "ERR " + (text == null ? Values.typeName(error) : text);
   }
 
   /** A string, or a number as {@code tostring} shows it; null for other values. */
-  String text(Object value) {
+  static String text(Budget budget, Object value) {
     if (value instanceof Double number) {
       return budget.format(number, 14);
     }

@@ -56,6 +56,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private final KvGroups groups;
   private final StorePolicy policy;
   private final Flushes flushes;
+  private final LibrarySpread libraries;
   private final TransactionSteps encoder;
   private final BooleanSupplier mayLackPins;
   private final LimitGate limits;
@@ -96,6 +97,7 @@ public final class ReplicatedRedisStore implements GroupStore {
     this.client = client;
     this.groups = groups;
     this.flushes = new Flushes(client, groups, policy.mayFlush());
+    this.libraries = new LibrarySpread(client, groups);
   }
 
   @Override
@@ -119,9 +121,18 @@ public final class ReplicatedRedisStore implements GroupStore {
       // One key has a slot, whatever the groups are, and a record does not carry their bounds.
       return send(command, Footprint.of(command), SlotRange.ALL, options);
     }
+    if (command.has(CommandFlag.CHANGES_LIBRARIES)) {
+      return libraries.after(
+          groups.replanning(options.alone(), planned -> sendToFirst(command, planned)), options);
+    }
     if (command.has(CommandFlag.ALL_GROUPS)) {
       return groups.replanning(options.alone(), planned -> sendToAll(command, planned));
     }
+    return sendByKeys(command, options);
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sendByKeys(
+      RedisCommand command, RequestOptions options) {
     KeyRoute route = new KeyRoute(groups, command);
     if (route.slots().isEmpty()) {
       return route.groupCount() == 0 ? withoutMap() : divide(command, route, options);
@@ -187,6 +198,14 @@ public final class ReplicatedRedisStore implements GroupStore {
                         && known.certainlyNotApplied()
                     ? CompletableFuture.completedFuture(Optional.empty())
                     : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sendToFirst(
+      RedisCommand command, RequestOptions options) {
+    return groups.groups().stream()
+        .findFirst()
+        .map(first -> send(command, rule -> 0, first.slots(), options))
+        .orElseGet(ReplicatedRedisStore::withoutMap);
   }
 
   /** Sends to every group; such commands are safe to repeat. */

@@ -81,7 +81,10 @@ class FullDiskRuleTest {
   private static final List<String> FLUSHING = calls("flushdb, flushall");
 
   private static final List<String> NOT_IN_SCRIPTS =
-      calls("eval, evalsha, script load, script flush, restore, restore-asking");
+      calls(
+          """
+          eval, evalsha, script load, script flush, restore, restore-asking, fcall, function load,
+          function delete, function flush, function restore""");
 
   private static final List<String> ALL =
       join(List.of(TAKING, TAKING_FROM_8, ADDING_NOTHING, RECORDING, RECORDING_FROM_8, GROWING));

@@ -7,6 +7,7 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.redis.script.Library;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class ImportSink implements ImportItem.Sink {
   private final KeptLists keptLists;
   private final List<Item> items = new ArrayList<>();
   private final List<ImportItem.TreeEntry> entries = new ArrayList<>();
+  private final List<Bytes> libraries = new ArrayList<>();
   private Optional<Supplier<ImportProbe>> witness = Optional.empty();
   private boolean continues;
   private long itemBytes;
@@ -166,7 +168,18 @@ public final class ImportSink implements ImportItem.Sink {
     }
   }
 
+  @Override
+  public void library(Bytes text) {
+    libraries.add(text);
+    if (libraries.stream().mapToLong(Bytes::length).sum() > Library.TOTAL_BYTES_MAX) {
+      flush();
+    }
+  }
+
   public void flush() {
+    boolean replace = rule == ImportRule.OVERWRITE || rule == ImportRule.REPLACE;
+    count(new LibraryImport(session).put(libraries, replace));
+    libraries.clear();
     sendRecords();
     sendEntries();
   }

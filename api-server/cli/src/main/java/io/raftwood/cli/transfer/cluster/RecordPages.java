@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -22,11 +23,18 @@ public final class RecordPages implements ClusterReader.GroupTask {
   private final String group;
   private final TransferProgress pace;
   private final ObjLongConsumer<Bytes> items;
+  private final Consumer<Bytes> libraries;
   private final Set<Long> revisions = new HashSet<>();
   private Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+  private boolean begun;
   private boolean trees;
 
-  private RecordPages(String group, TransferProgress pace, ObjLongConsumer<Bytes> items) {
+  private RecordPages(
+      String group,
+      TransferProgress pace,
+      ObjLongConsumer<Bytes> items,
+      Consumer<Bytes> libraries) {
+    this.libraries = libraries;
     this.group = group;
     this.pace = pace;
     this.items = items;
@@ -40,9 +48,19 @@ public final class RecordPages implements ClusterReader.GroupTask {
   public static boolean read(
       ClusterReader cluster, TransferProgress pace, ObjLongConsumer<Bytes> items)
       throws IOException {
+    return read(cluster, pace, items, text -> {});
+  }
+
+  /** The same after giving the text of each library to {@code libraries}. */
+  public static boolean read(
+      ClusterReader cluster,
+      TransferProgress pace,
+      ObjLongConsumer<Bytes> items,
+      Consumer<Bytes> libraries)
+      throws IOException {
     boolean trees = false;
     for (ClusterSummary.Group group : cluster.cluster().groups()) {
-      RecordPages pages = new RecordPages(group.name(), pace, items);
+      RecordPages pages = new RecordPages(group.name(), pace, items, libraries);
       cluster.read(group, pages);
       trees |= pages.trees;
     }
@@ -54,6 +72,10 @@ public final class RecordPages implements ClusterReader.GroupTask {
     revisions.add(reader.view().getLong("revision"));
     if (revisions.size() > 1) {
       throw ClusterReader.startingOver("the view of " + group + " is lost");
+    }
+    if (!begun) {
+      reader.libraries().forEach(libraries);
+      begun = true;
     }
     long clockMillis = reader.view().getLongValue("clockMillis");
     cursor.ifPresent(after -> reader.read(Family.KV.id(), after, page -> take(page, clockMillis)));

@@ -9,6 +9,7 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.util.Optional;
@@ -64,7 +65,10 @@ final class BackupItems implements ImportFile {
         };
     backup.forEachItem(
         bytes -> visit.accept(bytes, BackupItems::ofRecords),
-        bytes -> visit.accept(bytes, this::ofTrees));
+        bytes -> visit.accept(bytes, this::ofTrees),
+        bytes ->
+            visit.accept(
+                bytes, item -> Optional.of(new ImportItem.LibraryText(LibraryArchive.text(item)))));
   }
 
   private Optional<ImportItem> decode(Bytes bytes, Function<Bytes, Optional<ImportItem>> decoder) {

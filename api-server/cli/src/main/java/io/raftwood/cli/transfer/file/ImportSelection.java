@@ -53,6 +53,9 @@ final class ImportSelection {
       keyFound |= selected.isPresent();
       return selected;
     }
+    if (item instanceof ImportItem.LibraryText) {
+      return Optional.empty();
+    }
     boolean named =
         item instanceof ImportItem.TableRecord record
             ? find(record.item().id().table(), tables, tablesFound)

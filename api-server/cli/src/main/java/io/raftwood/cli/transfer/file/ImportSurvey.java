@@ -6,6 +6,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
 import io.raftwood.cli.transfer.cluster.ImportProbe;
 import io.raftwood.cli.transfer.cluster.ImportRule;
+import io.raftwood.cli.transfer.cluster.LibraryImport;
 import io.raftwood.cli.transfer.item.ImportItem;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ final class ImportSurvey {
   private final List<Key> batch = new ArrayList<>();
   private final Map<Integer, Long> growth = new TreeMap<>();
   private Optional<ImportItem> previous = Optional.empty();
+  private Optional<Set<String>> libraries = Optional.empty();
   private long batchBytes;
   private long absent;
   private long existing;
@@ -71,6 +73,10 @@ final class ImportSurvey {
     if (item instanceof ImportItem.TreeStart) {
       return;
     }
+    if (item instanceof ImportItem.LibraryText library) {
+      addLibrary(LibraryImport.name(library.text()));
+      return;
+    }
     boolean first = previous.filter(item::continues).isEmpty();
     if (first) {
       if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
@@ -85,6 +91,16 @@ final class ImportSurvey {
       Key key = batch.get(batch.size() - 1);
       key.bytes += item instanceof ImportItem.OfKey part ? DatabaseRoom.bytes(part, !key.live) : 0;
       key.live = true;
+    }
+  }
+
+  private void addLibrary(String name) {
+    libraries = libraries.or(() -> Optional.of(new LibraryImport(session).present().keySet()));
+    if (libraries.get().contains(name)) {
+      existing++;
+      conflicts.accept("library " + name);
+    } else {
+      absent++;
     }
   }
 

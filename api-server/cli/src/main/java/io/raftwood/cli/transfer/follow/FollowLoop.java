@@ -95,8 +95,8 @@ final class FollowLoop {
    * it.
    */
   private void rewindTo(long shared) throws IOException {
-    if (Math.max(state.snapshotOffset(), applier.orElseThrow().checkpoints().lastWrite())
-        > shared) {
+    long lastWrite = applier.orElseThrow().checkpoints().lastWrite();
+    if (Math.max(Math.max(state.snapshotOffset(), state.librariesOffset()), lastWrite) > shared) {
       throw GroupCheckpoints.mustStartOver(
           "the cluster has changes after offset "
               + shared

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.follow;
 
+import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -10,7 +11,10 @@ import io.raftwood.cli.follow.GroupCheckpoints;
 import io.raftwood.cli.follow.StreamPosition;
 import io.raftwood.cli.transfer.state.TransferState;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What {@code import --follow} keeps between its runs. Only {@link #saveHistory} is for another
@@ -24,6 +28,8 @@ final class FollowState {
   private static final String SNAPSHOT = "snapshot";
   private static final String DATABASE = "database";
   private static final String INCOMPLETE = "incomplete";
+  private static final String LIBRARIES = "libraries";
+  private static final String LIBRARIES_OFFSET = "librariesOffset";
 
   /** The names are stored. */
   enum Phase {
@@ -94,6 +100,29 @@ final class FollowState {
 
   void markIncomplete() {
     json.put(INCOMPLETE, true);
+  }
+
+  /** The names of the libraries that the import has brought. */
+  List<String> libraries() {
+    return json.containsKey(LIBRARIES) ? json.getList(LIBRARIES, String.class) : List.of();
+  }
+
+  void noteLibrary(String name, boolean brought) {
+    Set<String> names = new TreeSet<>(libraries());
+    if (brought ? names.add(name) : names.remove(name)) {
+      json.put(LIBRARIES, new JSONArray(names));
+      save();
+    }
+  }
+
+  /** The offset after the last change of libraries that was applied. */
+  long librariesOffset() {
+    return json.getLongValue(LIBRARIES_OFFSET);
+  }
+
+  void librariesAt(long offset) {
+    json.put(LIBRARIES_OFFSET, offset);
+    save();
   }
 
   GroupCheckpoints checkpoints(ClusterCalls cluster, FollowScope scope) {

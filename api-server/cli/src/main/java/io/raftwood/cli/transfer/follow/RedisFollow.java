@@ -218,7 +218,13 @@ public final class RedisFollow {
         .databases()
         .values()
         .forEach(database -> remove(database, scope.pattern(), GroupCheckpoints::others));
+    libraries().removeAll();
     directory.clear();
+  }
+
+  private FollowedLibraries libraries() {
+    return new FollowedLibraries(
+        cluster, state, !from.selects(from.databases(address)), warnings::add);
   }
 
   private void remove(int database, GlobPattern pattern, UnaryOperator<List<Bytes>> filter) {
@@ -303,7 +309,9 @@ public final class RedisFollow {
               state,
               log,
               receiver,
-              () -> new ChangeApplier(cluster, scope, state.checkpoints(cluster, scope)),
+              () ->
+                  new ChangeApplier(
+                      cluster, scope, state.checkpoints(cluster, scope), libraries()::apply),
               lag,
               display.lag(),
               Duration.ofSeconds(timeoutSeconds));
@@ -348,9 +356,7 @@ public final class RedisFollow {
         RdbFile rdb = new RdbFile(input, directory.path());
         LeftOutKeys leftOut = new LeftOutKeys(checkpoint)) {
       rdb.check(display.pace());
-      if (rdb.hasFunctions()) {
-        warnings.add("the functions of Redis are not imported: Raftwood has no FCALL");
-      }
+      libraries().copy(rdb.libraries(warnings::add));
       RedisPosition position =
           new RedisPosition(session, new TransferState(checkpoint), leftOut, choice);
       new RdbImport(

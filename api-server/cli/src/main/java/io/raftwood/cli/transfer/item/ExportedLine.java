@@ -14,6 +14,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.redis.script.Script;
 import io.raftwood.tree.model.TreeLimits;
 import java.math.BigDecimal;
 import java.util.Base64;
@@ -50,6 +51,7 @@ public final class ExportedLine {
                   "nodes",
                   "nextNode"),
           ItemLines.ENTRY, Set.of("tree", "key", "version", "value"),
+          ItemLines.LIBRARY, Set.of("code"),
           ElementLines.ELEMENT,
               Set.of(
                   "type",
@@ -105,6 +107,9 @@ public final class ExportedLine {
       Bytes key = text("key", 1, TreeLimits.KEY_BYTES_MAX);
       Bytes value = text("value", 0, TreeLimits.VALUE_BYTES_MAX);
       return Optional.of(new ImportItem.TreeEntry(tree, key, value));
+    }
+    if (kind.equals(ItemLines.LIBRARY)) {
+      return Optional.of(new ImportItem.LibraryText(bytes("code", 1, Script.MAX_BYTES)));
     }
     int database = database();
     if (kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)) {

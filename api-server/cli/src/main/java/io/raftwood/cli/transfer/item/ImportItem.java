@@ -33,6 +33,8 @@ public sealed interface ImportItem {
     void tree(Bytes name);
 
     void entry(TreeEntry entry);
+
+    void library(Bytes text);
   }
 
   /** A part of a key that Redis clients see. */
@@ -143,6 +145,19 @@ public sealed interface ImportItem {
     @Override
     public void giveTo(Sink sink) {
       sink.record(0, item);
+    }
+  }
+
+  /** A library of functions. */
+  record LibraryText(Bytes text) implements ImportItem {
+    @Override
+    public String label() {
+      return "a library";
+    }
+
+    @Override
+    public void giveTo(Sink sink) {
+      sink.library(text);
     }
   }
 

@@ -38,6 +38,9 @@ public final class ItemLines {
   /** {@code kind} of a tree's entry. */
   static final String ENTRY = "entry";
 
+  /** {@code kind} of a library of functions. */
+  static final String LIBRARY = "library";
+
   /** The member with the Redis database of a key or an element, unless that is 0. */
   public static final String DATABASE = "db";
 
@@ -67,6 +70,11 @@ public final class ItemLines {
     return ElementItem.isOne(item)
         ? ElementLines.of(whole.database(), ElementItem.decode(item))
         : of(whole.database(), RecordItem.decode(item));
+  }
+
+  /** The line of the library with this {@code text}. */
+  public static String ofLibrary(Bytes text) {
+    return begin(LIBRARY, 0).put("code", text).toString();
   }
 
   /** The beginning of a line of {@code kind}. */

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.command.CommandFailedException;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -45,7 +47,8 @@ public final class RdbFile implements AutoCloseable {
   private Optional<RdbReader> open = Optional.empty();
 
   private long checksum;
-  private long functions;
+  private List<Bytes> libraries = List.of();
+  private boolean lacksLibraries;
 
   public RdbFile(ImportInput input, Path spoolDirectory) {
     this.input = input;
@@ -69,7 +72,8 @@ public final class RdbFile implements AutoCloseable {
             pace.passed("checking the file", 0, 0);
           }
           checksum = reader.checksum();
-          functions = reader.functions();
+          libraries = reader.libraries();
+          lacksLibraries = reader.lacksLibraries();
         },
         "nothing was imported");
     rewind();
@@ -141,8 +145,12 @@ public final class RdbFile implements AutoCloseable {
     return "RDB " + Long.toHexString(checksum);
   }
 
-  public boolean hasFunctions() {
-    return functions > 0;
+  /** The texts of its libraries; tells {@code warn} if it leaves some out. */
+  public List<Bytes> libraries(Consumer<String> warn) {
+    if (lacksLibraries) {
+      warn.accept("some libraries are not imported: one exceeds 1 MiB, or all together 8 MiB");
+    }
+    return libraries;
   }
 
   @Override

@@ -4,17 +4,21 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.redis.RedisKey.Piece;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -98,6 +102,23 @@ public final class RedisImport {
       }
     }
     return gaps;
+  }
+
+  /** The texts of the source's libraries; tells {@code warn} if it cannot read them. */
+  public List<Bytes> libraries(Consumer<String> warn) {
+    if (!before.hasLibraries()) {
+      return List.of();
+    }
+    RedisReply dump = headroom.ask("FUNCTION", "DUMP");
+    try {
+      if (dump instanceof RedisReply.Error error) {
+        throw new RedisSyntaxException(error);
+      }
+      return DumpPayload.libraries(source.bytes(dump), bytes -> {});
+    } catch (RedisSyntaxException e) {
+      warn.accept(PrintableBytes.escaped("functions are not imported: " + e.reply().line()));
+      return List.of();
+    }
   }
 
   private RedisInfo copyAll() {

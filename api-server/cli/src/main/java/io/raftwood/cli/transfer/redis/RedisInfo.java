@@ -114,6 +114,10 @@ public final class RedisInfo {
     return field(name).matches("\\d{1,18}") ? Long.parseLong(field(name)) : 0;
   }
 
+  boolean hasLibraries() {
+    return number("number_of_libraries") > 0;
+  }
+
   boolean isInCluster() {
     return field("cluster_enabled").equals("1");
   }

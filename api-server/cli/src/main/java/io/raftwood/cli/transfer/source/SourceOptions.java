@@ -212,4 +212,12 @@ public final class SourceOptions {
       throw CommandFailedException.usage("--from-ca, --from-cert, --from-key: " + e.getMessage());
     }
   }
+
+  /** Whether an import of {@code choice} from Redis or an RDB file takes only some of its keys. */
+  public boolean selects(DatabaseChoice choice) {
+    return !pattern().equals("*")
+        || choice.source() != 0
+        || toDatabase.isPresent()
+        || fromDatabase.isPresent();
+  }
 }

@@ -174,6 +174,9 @@ public final class BackupHandler {
       fields.put("pins", pins);
     }
     fields.put("redisAlone", view.redisAlone());
+    if (view.libraries()) {
+      fields.put("libraries", true);
+    }
     fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
     return fields;
   }

@@ -15,6 +15,8 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.script.Library;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
@@ -32,8 +34,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A command that may flush, or {@code SYNC}, for the {@link AuditLog}. The groups report what they
- * have flushed. Where they have not, the command and its reply tell. For one thread at a time.
+ * A command that may flush or changes libraries, or {@code SYNC}, for the {@link AuditLog}. The
+ * groups report what they have flushed. Where they have not, the command and its reply tell. For
+ * one thread at a time.
  */
 public final class AuditedCommand {
   private static final String OK = Outcome.OK.token();
@@ -70,7 +73,7 @@ public final class AuditedCommand {
       RedisCommand command,
       RequestOptions options,
       Function<RequestOptions, CompletableFuture<Replicated<RedisReply>>> store) {
-    if (!mayFlush(command)) {
+    if (!isAudited(command)) {
       return store.apply(options);
     }
     AuditedCommand audited = new AuditedCommand(log, session, name);
@@ -90,7 +93,7 @@ public final class AuditedCommand {
   public static void refused(AuditLog log, Session session, ParsedRequest call, RedisReply error) {
     if (call.name().equals(SYNC)) {
       new AuditedCommand(log, session, SYNC).add(SYNC, "", outcome(error), "");
-    } else if (call.data().filter(AuditedCommand::mayFlush).isPresent()) {
+    } else if (call.data().filter(AuditedCommand::isAudited).isPresent()) {
       int selected =
           session.transaction().isOpen()
               ? session.transaction().selected().orElse(call.database())
@@ -112,14 +115,15 @@ public final class AuditedCommand {
     return session.user().login().map(login -> login.user().name()).orElse("");
   }
 
-  private static boolean mayFlush(RedisCommand command) {
+  private static boolean isAudited(RedisCommand command) {
     if (command instanceof RedisTransaction transaction) {
-      return transaction.calls().stream().anyMatch(AuditedCommand::mayFlush);
+      return transaction.calls().stream().anyMatch(AuditedCommand::isAudited);
     }
     return command.writes()
         && (command instanceof RedisListing
             || command.has(CommandFlag.SCRIPT)
             || command.has(CommandFlag.ALL_KEYS)
+            || command.has(CommandFlag.CHANGES_LIBRARIES)
             || command.has(CommandFlag.ADMIN));
   }
 
@@ -152,8 +156,8 @@ public final class AuditedCommand {
     List<RedisCommand> calls = calls(command);
     for (int i = 0; i < calls.size(); i++) {
       RedisCommand call = calls.get(i);
-      boolean unreported = (flushed | refused) == 0 || call.has(CommandFlag.ADMIN);
-      if (unreported && mayFlush(call) && !call.has(CommandFlag.SCRIPT)) {
+      boolean unreported = (flushed | refused) == 0 || call.has(CommandFlag.ALL_GROUPS);
+      if (unreported && isAudited(call) && !call.has(CommandFlag.SCRIPT)) {
         logIntent(
             call, outcome(reply instanceof RedisReply.Array all ? all.replies().get(i) : reply));
       }
@@ -166,7 +170,7 @@ public final class AuditedCommand {
             || cause instanceof ReplicationException known && known.certainlyNotApplied();
     for (RedisCommand call : calls(command)) {
       // A script that has failed with its bundle is sent again.
-      if (mayFlush(call) && !(didNothing && call.has(CommandFlag.SCRIPT))) {
+      if (isAudited(call) && !(didNothing && call.has(CommandFlag.SCRIPT))) {
         logIntent(call, didNothing ? REFUSED : UNKNOWN);
       }
     }
@@ -174,7 +178,8 @@ public final class AuditedCommand {
 
   private static String outcome(RedisReply reply) {
     if (!(reply instanceof RedisReply.Error error)) {
-      return reply.equals(RedisReply.OK) ? OK : REFUSED;
+      // FUNCTION LOAD replies with a name.
+      return reply.equals(RedisReply.OK) || reply instanceof RedisReply.Bulk ? OK : REFUSED;
     }
     return switch (error.code()) {
       case "NOAUTH" -> Outcome.UNAUTHORIZED.token();
@@ -191,6 +196,8 @@ public final class AuditedCommand {
       logFlush(listing.flushesAll() ? DatabaseSet.ALL : DatabaseSet.of(selected), outcome, "");
     } else if (call.has(CommandFlag.ADMIN)) {
       add("script-flush", "", outcome, "");
+    } else if (call.has(CommandFlag.CHANGES_LIBRARIES)) {
+      logLibraries(((GenericCommand) call).invocation().arguments(), outcome);
     } else {
       Invocation invocation = ((GenericCommand) call).invocation();
       Bytes text = invocation.arguments().get(call.has(CommandFlag.SCRIPT) ? 1 : 0);
@@ -201,6 +208,18 @@ public final class AuditedCommand {
         logFlush(all ? DatabaseSet.ALL : DatabaseSet.of(invocation.database()), outcome, "");
       }
     }
+  }
+
+  private void logLibraries(List<Bytes> arguments, String outcome) {
+    String subcommand = Arguments.lower(arguments.get(1));
+    Bytes last = arguments.get(arguments.size() - 1);
+    String details =
+        switch (subcommand) {
+          case "load" -> AuditEvent.field("library", Bytes.utf8(Library.nameOf(last)));
+          case "delete" -> AuditEvent.field("library", last);
+          default -> "";
+        };
+    add("function-" + subcommand, details, outcome, "");
   }
 
   private void logFlush(DatabaseSet databases, String outcome, String positions) {

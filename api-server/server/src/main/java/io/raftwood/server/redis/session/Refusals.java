@@ -94,6 +94,9 @@ public final class Refusals {
     if (call.data().orElseThrow() instanceof RedisListing listing && listing.flushesAll()) {
       return Optional.of(user.isUndecided() ? NOT_READY : RedisErrors.FORBIDDEN_FLUSHALL);
     }
+    if (call.has(CommandFlag.CHANGES_LIBRARIES)) {
+      return Optional.of(user.isUndecided() ? NOT_READY : RedisErrors.FORBIDDEN_LIBRARIES);
+    }
     if (call.has(CommandFlag.NO_DATABASE)) {
       return Optional.empty();
     }

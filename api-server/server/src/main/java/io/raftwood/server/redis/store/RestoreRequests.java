@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.store;
 
+import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Replicated;
@@ -29,13 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
- * Checks and decodes the payloads of {@code RESTORE}, so that the log never holds RDB. A small one
- * is decoded in place, and can share its log entry; others on a thread for long reads.
+ * Checks and decodes the payloads of {@code RESTORE} and {@code FUNCTION RESTORE}, so that the log
+ * never holds RDB. A small one is decoded in place, and can share its log entry; others on a thread
+ * for long reads.
  *
  * @param memory is charged for a decoded value until its reply: it can far exceed its request
  */
 record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
-  private static final int PAYLOAD_AT = 3;
   private static final int SMALL_BYTES = 16 << 10;
 
   /** With the size of a bundle's requests, this bounds the work of an I/O thread. */
@@ -64,7 +65,11 @@ record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
   }
 
   private static Bytes payload(GenericCommand restore) {
-    return restore.invocation().arguments().get(PAYLOAD_AT);
+    return restore.invocation().arguments().get(payloadAt(restore));
+  }
+
+  private static int payloadAt(GenericCommand restore) {
+    return restore.has(CommandFlag.CHANGES_LIBRARIES) ? 2 : 3;
   }
 
   private CompletableFuture<Replicated<RedisReply>> executeSmall(
@@ -116,7 +121,11 @@ record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
     }
     GenericCommand restore = (GenericCommand) command;
     List<Bytes> arguments = new ArrayList<>(restore.invocation().arguments());
-    arguments.set(PAYLOAD_AT, DumpPayload.decode(payload(restore), growth));
+    arguments.set(
+        payloadAt(restore),
+        restore.has(CommandFlag.CHANGES_LIBRARIES)
+            ? ArchivePage.encodeItems(DumpPayload.libraries(payload(restore), growth))
+            : DumpPayload.decode(payload(restore), growth));
     requireFit(RedisLimits.callBytes(arguments));
     return new GenericCommand(
         restore.invocation().withArguments(arguments), restore.keys(), restore.flags());

@@ -30,7 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** {@code EVAL} and its variants, and the subcommands of {@code SCRIPT} that concern the rows. */
 public final class ScriptingCommands {
@@ -49,6 +49,9 @@ public final class ScriptingCommands {
           inAllGroups("script|flush", -2, true, ScriptingCommands::flush)
               .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.ADMIN));
 
+  static final RedisReply WRITE_FLAG =
+      RedisReply.Error.of("Can not execute a script with write flag using *_ro command.");
+
   private static final ScriptCache COMPILED = new ScriptCache();
   private static final int SHA_DIGITS = 40;
 
@@ -66,6 +69,12 @@ public final class ScriptingCommands {
   private static final int WORK_PER_SOURCE_BYTE = 8;
   private static final int ALLOCATED_BYTES_PER_WORK = 8;
 
+  /** Runs a script or a function. */
+  @FunctionalInterface
+  interface Body {
+    RedisReply run(ScriptRun run, List<Bytes> keys, List<Bytes> arguments);
+  }
+
   private ScriptingCommands() {}
 
   public static long compiledBytes() {
@@ -73,11 +82,15 @@ public final class ScriptingCommands {
   }
 
   private static CommandSpec evaluating(String name, boolean writes, boolean bySha) {
+    return running(
+            name, writes, (context, arguments) -> evaluate(context, arguments, writes, bySha))
+        .withKeys(arguments -> keys(arguments, bySha));
+  }
+
+  /** A command whose arguments are what it runs, the number of keys, those keys and the rest. */
+  static CommandSpec running(String name, boolean writes, CommandSpec.Implementation code) {
     CommandSpec spec =
-        CommandSpec.of(
-                new CommandSignature(name, -3, writes, 0, 0, 0, 2),
-                (context, arguments) -> evaluate(context, arguments, writes, bySha))
-            .withKeys(arguments -> keys(arguments, bySha))
+        CommandSpec.of(new CommandSignature(name, -3, writes, 0, 0, 0, 2), code)
             .with(CommandFlag.SCRIPT, CommandFlag.NO_SCRIPT, CommandFlag.UNDECLARED_KEYS);
     return writes ? spec.with(CommandFlag.RETURNS_DATA).replayed(Replay.TIMED) : spec;
   }
@@ -88,12 +101,16 @@ public final class ScriptingCommands {
         .with(CommandFlag.ALL_GROUPS, CommandFlag.NO_SCRIPT, CommandFlag.NO_DATABASE);
   }
 
-  /** Libraries pass an empty string for a key that they do not need: it has no group. */
   private static List<Bytes> keys(List<Bytes> arguments, boolean bySha) {
     if (bySha && arguments.get(1).length() != SHA_DIGITS) {
       throw new RedisSyntaxException(RedisErrors.NO_SCRIPT);
     }
     requireShort(arguments.get(1));
+    return declaredKeys(arguments);
+  }
+
+  /** Libraries pass an empty string for a key that they do not need: it has no group. */
+  static List<Bytes> declaredKeys(List<Bytes> arguments) {
     int count = keyCount(arguments.get(2), arguments.size() - FIRST_KEY);
     List<Bytes> keys = new ArrayList<>(arguments.subList(FIRST_KEY, FIRST_KEY + count));
     keys.removeIf(Bytes::isEmpty);
@@ -131,30 +148,49 @@ public final class ScriptingCommands {
             ? stored(context, arguments.any(), writes)
             : compile(context, arguments.any(), writes);
     if (!writes && script.access() == Script.Access.WRITES) {
-      return RedisReply.Error.of("Can not execute a script with write flag using *_ro command.");
+      return WRITE_FLAG;
     }
+    return run(
+        context,
+        arguments,
+        writes && script.access() != Script.Access.READ_ONLY,
+        (run, keys, rest) -> run.run(script, keys, rest, context.seed()));
+  }
+
+  /**
+   * Runs {@code body} within the limits of scripts; {@code arguments} are at the number of keys.
+   */
+  static RedisReply run(CommandContext context, Arguments arguments, boolean mayWrite, Body body) {
     int keys = keyCount(arguments.any(), arguments.left());
     List<Bytes> rest = arguments.rest();
     boolean brief = context.mode() == Invocation.Mode.BRIEF;
-    LevelLimits limits = LevelLimits.of(context.level());
-    Budget budget = budget(context, limits, brief);
-    ScriptCalls calls =
-        new ScriptCalls(context, writes && script.access() != Script.Access.READ_ONLY);
+    Budget budget = budget(context, LevelLimits.of(context.level()), brief);
+    ScriptRun run =
+        new ScriptRun(
+            new ScriptCalls(context, mayWrite), budget, brief ? BRIEF_BYTES : MAX_REPLY_BYTES);
     try {
-      return new ScriptRun(calls, budget, brief ? BRIEF_BYTES : MAX_REPLY_BYTES)
-          .run(script, rest.subList(0, keys), rest.subList(keys, rest.size()), context.seed());
+      return body.run(run, rest.subList(0, keys), rest.subList(keys, rest.size()));
     } catch (LimitExceededException e) {
       throw new AbortedException(brief ? RedisErrors.LONG : limitError(e));
     } catch (ReplyTooLongException e) {
       throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.SCRIPT_SIZE);
     } finally {
-      // One charge: if it exceeds the limit, the entry's budget still has to get all of it.
-      context
-          .account()
-          .steps(
-              budget.steps() * limits.scriptStepWork() / WorkAccount.STEP_BYTES
-                  + budget.bytes() / ALLOCATED_BYTES_PER_WORK);
+      charge(context, budget);
     }
+  }
+
+  /** One charge: if it exceeds the limit, the entry's budget still has to get all of it. */
+  static void charge(CommandContext context, Budget spent) {
+    long stepWork = LevelLimits.of(context.level()).scriptStepWork();
+    context
+        .account()
+        .steps(
+            spent.steps() * stepWork / WorkAccount.STEP_BYTES
+                + spent.bytes() / ALLOCATED_BYTES_PER_WORK);
+  }
+
+  static void chargeCompiling(CommandContext context, long sourceBytes) {
+    context.account().steps(WORK_PER_RUN + sourceBytes * WORK_PER_SOURCE_BYTE);
   }
 
   /** A script at its own limits stays within the account, so that its reply names the limit. */
@@ -191,12 +227,15 @@ public final class ScriptingCommands {
     if (keep) {
       countUse(context, sha.get());
     }
-    return compile(context, sha.get(), row.textLength(), row::text);
+    return compiled(
+        context, sha.get(), row.textLength(), true, cache -> cache.compile(sha.get(), row::text));
   }
 
   private static Script compile(CommandContext context, Bytes text, boolean keep) {
     requireShort(text);
-    Script script = compile(context, Script.sha1(text), text.length(), () -> text);
+    Bytes sha = Script.sha1(text);
+    Script script =
+        compiled(context, sha, text.length(), true, cache -> cache.compile(sha, () -> text));
     if (keep && find(context, script.sha()).isEmpty()) {
       new StoredScripts(context.stored(0).context()).add(script.sha(), text);
     } else if (keep) {
@@ -210,19 +249,25 @@ public final class ScriptingCommands {
   }
 
   /**
-   * Compiling is charged whether or not this node's cache has the result, once in a transaction.
+   * If compiling is {@code charged}, then whether or not this node's cache has the result, once in
+   * a transaction.
    */
-  private static Script compile(
-      CommandContext context, Bytes sha, int length, Supplier<Bytes> text) {
+  static Script compiled(
+      CommandContext context,
+      Bytes sha,
+      int length,
+      boolean charged,
+      Function<ScriptCache, Script> lookUp) {
     TransactionMemory memory = context.account().memory();
     Optional<Script> shared = memory.shared(sha, Script.class);
-    long compiled = shared.isPresent() ? 0 : length;
-    context.account().steps(WORK_PER_RUN + compiled * WORK_PER_SOURCE_BYTE);
+    chargeCompiling(context, charged && shared.isEmpty() ? length : 0);
     if (shared.isPresent()) {
       return shared.get();
     }
-    Script script = COMPILED.compile(sha, text);
-    if (LevelLimits.of(context.level()).chargesOnce() && memory.share(sha, script, length)) {
+    Script script = lookUp.apply(COMPILED);
+    if (charged
+        && LevelLimits.of(context.level()).chargesOnce()
+        && memory.share(sha, script, length)) {
       MemoryMeter.keep(script.chunk().heapBytes());
     }
     return script;

@@ -49,7 +49,7 @@ final class StoredScripts {
             : Optional.empty();
   }
 
-  private static Bytes section(int number) {
+  static Bytes section(int number) {
     return Bytes.of(Keyspace.SCRIPT.tag(), number);
   }
 

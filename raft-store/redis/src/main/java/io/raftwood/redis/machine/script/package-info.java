@@ -1,4 +1,2 @@
-/**
- * {@code EVAL} and {@code SCRIPT} at apply: stored scripts, and what {@code redis.call} reaches.
- */
+/** Scripts and functions at apply: their stored texts, and what {@code redis.call} reaches. */
 package io.raftwood.redis.machine.script;

@@ -1,0 +1,125 @@
+package io.raftwood.cli.transfer.cluster;
+
+import com.alibaba.fastjson2.JSON;
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.ClusterReader;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Retry;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.level.Feature;
+import io.raftwood.raft.Family;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.script.LibraryArchive;
+import io.raftwood.redis.script.Library;
+import io.raftwood.redis.script.Script;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Brings libraries of functions into the cluster. One that cannot be brought is a warning, since
+ * the keys are of use without it. Methods throw {@link CommandFailedException}.
+ *
+ * @param warn gets the text of each warning
+ */
+public record LibraryImport(CommandSession session, Consumer<String> warn) {
+  public static final String SELECTED =
+      "functions are not imported: all databases share them, and this import selects keys";
+
+  /** Warns on standard error. */
+  public LibraryImport(CommandSession session) {
+    this(session, text -> session.warn("raftwood: warning: " + text));
+  }
+
+  /** The name of the library, as far as {@code text} tells. */
+  public static String name(Bytes text) {
+    try {
+      return Library.nameOf(text);
+    } catch (RedisSyntaxException e) {
+      return "without a valid name";
+    }
+  }
+
+  /** The warning for the library with this {@code text}. */
+  public static String leftOut(Bytes text, String why) {
+    return PrintableBytes.escaped("the library " + name(text) + " is not imported: " + why);
+  }
+
+  /** Whether the cluster can have libraries; warns if not. */
+  public boolean isPossible() {
+    int level = Feature.FUNCTIONS.level();
+    boolean possible = new TargetKeys(session).has(level);
+    if (!possible) {
+      warn.accept("functions are not imported: FCALL needs feature level " + level);
+    }
+    return possible;
+  }
+
+  /**
+   * Stores the libraries with these {@code texts}; those that exist only to {@code replace} them.
+   */
+  public ImportCounts put(List<Bytes> texts, boolean replace) {
+    ImportCounts counts = ImportCounts.NONE;
+    List<Bytes> left = texts.isEmpty() || !isPossible() ? List.of() : texts;
+    // A function may have moved here from a library that is replaced later.
+    for (int before = Integer.MAX_VALUE; left.size() < before; ) {
+      before = left.size();
+      List<Bytes> refused = new ArrayList<>();
+      for (Bytes text : left) {
+        ImportCounts one = send(text, replace);
+        if (one.refused() > 0) {
+          refused.add(text);
+        } else {
+          counts = counts.plus(one);
+        }
+      }
+      left = refused;
+    }
+    left.forEach(text -> warn.accept(leftOut(text, reason(text))));
+    return counts;
+  }
+
+  private ImportCounts send(Bytes text, boolean replace) {
+    if (text.length() > Script.MAX_BYTES) {
+      return new ImportCounts(0, 0, 0, 0, 1);
+    }
+    ApiRequest request =
+        ApiRequest.post("/admin/import", Target.CLUSTER, Retry.SEQUENTIAL)
+            .with("family", Family.REDIS.id())
+            .with("rule", (replace ? ImportRule.REPLACE : ImportRule.KEEP).parameter)
+            .withBody(ArchivePage.encodeItems(List.of(LibraryArchive.item(text))));
+    return ImportCounts.of(JSON.parseObject(session.send(request).text()));
+  }
+
+  private static String reason(Bytes text) {
+    try {
+      Library.load(text, Library.budget());
+      return "another library has one of its functions, or all together would exceed 8 MiB";
+    } catch (RedisSyntaxException e) {
+      return e.reply().message();
+    }
+  }
+
+  /** The texts of the cluster's libraries, by name. */
+  public Map<String, Bytes> present() {
+    return ClusterReader.libraries(session).stream()
+        .collect(Collectors.toMap(LibraryImport::name, text -> text));
+  }
+
+  /** Describes those of {@code texts} that the cluster does not have. */
+  public List<String> differing(List<Bytes> texts) {
+    if (texts.isEmpty() || !isPossible()) {
+      return List.of();
+    }
+    Map<String, Bytes> present = present();
+    return texts.stream()
+        .filter(text -> !text.equals(present.get(name(text))))
+        .map(text -> "the library " + name(text))
+        .toList();
+  }
+}
