@@ -201,6 +201,18 @@ class TortureIT {
 
   @Test
   @Tag("release")
+  void aLibraryIsReplacedWhileLeadersDieAndGroupsSplit() throws Exception {
+    String[] options =
+        ("--workload scripts --fault kill-leader,kill-all,split --every-fault --duration 30 --rest 3 --seed "
+                + SEED)
+            .split(" ");
+    TortureProcess.Ending ending = TortureProcess.run(directory, options);
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text()).contains("PASSED split: finished", "PASSED scripts: stay loaded");
+  }
+
+  @Test
+  @Tag("release")
   void recordsMoveAfterARaiseOfTheLevelWhileLeadersDie() throws Exception {
     String[] options = "--workload level --fault kill-leader --duration 10 --seed 2".split(" ");
     TortureProcess.Ending ending = TortureProcess.run(directory, options);

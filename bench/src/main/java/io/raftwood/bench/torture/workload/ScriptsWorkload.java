@@ -17,11 +17,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The Lua workload: locks, a rate limiter, and transfers between accounts that the script itself
  * picks at random. They are loaded once and then called by SHA-1, so they have to survive every
- * fault.
+ * fault. Half of the calls go to the same code in a library, which is replaced all the time.
  */
 public final class ScriptsWorkload implements Workload {
   private static final List<String> LOCKS = List.of("script-lock:0", "script-lock:1");
@@ -36,6 +38,12 @@ public final class ScriptsWorkload implements Workload {
   private final AtomicLong lastToken = new AtomicLong();
   private final AtomicLong window = new AtomicLong();
   private final AtomicLong sums = new AtomicLong();
+  private final ReplacedLibrary library =
+      new ReplacedLibrary(
+          Stream.of(Script.values())
+              .map(one -> ReplacedLibrary.function(one.name(), one.isReadOnly(), one.text))
+              .collect(Collectors.joining()),
+          faults::add);
 
   private enum Script {
     ACQUIRE(
@@ -71,6 +79,10 @@ public final class ScriptsWorkload implements Workload {
     Script(String text) {
       this.text = text;
     }
+
+    boolean isReadOnly() {
+      return this == READ || this == SUM;
+    }
   }
 
   @Override
@@ -81,6 +93,7 @@ public final class ScriptsWorkload implements Workload {
   @Override
   public void prepare(Endpoints endpoints) throws IOException {
     try (RedisSession session = endpoints.redisSession(name(), 98)) {
+      FinalReads.require("FUNCTION LOAD", () -> library.replace(session, 0));
       for (Script script : Script.values()) {
         FinalReads.require(
             "SCRIPT LOAD",
@@ -104,6 +117,8 @@ public final class ScriptsWorkload implements Workload {
     try (ScriptClient last = new ScriptClient(endpoints.redisSession(name(), 99), 99)) {
       for (int node = 0; node < endpoints.redis().size(); node++) {
         int asked = node;
+        FinalReads.require(
+            "the same library in all groups", () -> library.isSameEverywhere(last.session, asked));
         FinalReads.require("the sum", () -> last.sum(asked));
         FinalReads.require("a permit", () -> last.takePermit(asked));
         for (String lock : LOCKS) {
@@ -120,7 +135,8 @@ public final class ScriptsWorkload implements Workload {
         Linearizability.check("scripts: locks linearizable", locks),
         CounterCheck.check("scripts: every permit and transfer once", List.copyOf(permits)),
         faults.isEmpty()
-            ? CheckResult.passed(name, sums + " sums, " + window + " windows used up")
+            ? CheckResult.passed(
+                name, sums + " sums, " + window + " windows used up, " + library.summary())
             : CheckResult.failed(name, faults.size() + " faults, first " + faults.element()));
   }
 
@@ -146,6 +162,12 @@ public final class ScriptsWorkload implements Workload {
     public boolean step() {
       int node = session.anyNode();
       String lock = LOCKS.get(session.random().nextInt(LOCKS.size()));
+      int extra = session.random().nextInt(32);
+      if (extra == 0) {
+        library.replace(session, node);
+      } else if (extra < 8) {
+        library.read(session, node);
+      }
       return switch (session.random().nextInt(5)) {
         case 0 -> acquire(node, lock);
         case 1 -> release(node, lock);
@@ -161,10 +183,16 @@ public final class ScriptsWorkload implements Workload {
     }
 
     private Object run(int node, Script script, String keyAndArguments) {
-      String command = script == Script.READ || script == Script.SUM ? "EVALSHA_RO " : "EVALSHA ";
-      Object reply = session.ask(node, command + shas.get(script) + " 1 " + keyAndArguments);
+      String mode = script.isReadOnly() ? "_RO " : " ";
+      String call =
+          session.random().nextBoolean()
+              ? "EVALSHA" + mode + shas.get(script)
+              : "FCALL" + mode + script;
+      Object reply = session.ask(node, call + " 1 " + keyAndArguments);
       if (reply instanceof Refusal refusal
-          && (refusal.text().startsWith("NOSCRIPT") || refusal.text().contains("user_script"))) {
+          && (refusal.text().startsWith("NOSCRIPT")
+              || ReplacedLibrary.isLost(refusal)
+              || refusal.text().matches(".*user_(script|function).*"))) {
         faults.add(script + ": " + refusal.text());
       }
       return reply;
