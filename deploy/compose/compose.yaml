@@ -20,12 +20,16 @@ x-settings: &settings
   RAFTWOOD_REDIS_SENTINEL_PORT: "26379"
   # Sentinel gives out the published ports, for clients on this machine.
   RAFTWOOD_REDIS_ANNOUNCE_HOST: 127.0.0.1
-  # Passed on only if your shell or a .env file sets them. They need an image after 1.1.0.
+  # Passed on only if your shell or a .env file sets them. Release 1.1.0 knows none of them, and 1.2.0 not all.
   RAFTWOOD_CLUSTER_FOUNDING_WAIT:
   RAFTWOOD_CLUSTER_LEVEL_RAISE_DELAY:
   RAFTWOOD_HISTORY_MAX_BYTES:
   RAFTWOOD_HISTORY_RETENTION:
   RAFTWOOD_NODE_ZONE:
+  RAFTWOOD_REDIS_ANNOUNCE_CLUSTER_PORT:
+  RAFTWOOD_REDIS_ANNOUNCE_CLUSTER_TLS_PORT:
+  RAFTWOOD_REDIS_CLUSTER_PORT:
+  RAFTWOOD_REDIS_CLUSTER_TLS_PORT:
   RAFTWOOD_STORAGE_READ_THREADS:
 
 services:

@@ -12,12 +12,14 @@ http:
 raft:
   host: 127.0.0.1
   port: 9082
-# Ports for Redis clients, on the address http.host. Each is closed until it is set; the last two need the tls section.
+# Ports for Redis clients, on the address http.host. Each is closed until set; the last three need the tls section.
 #redis:
 #  port: 6379
 #  sentinel-port: 26379
+#  cluster-port: 7000
 #  tls-port: 6380
 #  sentinel-tls-port: 26380
+#  cluster-tls-port: 7001
 #cluster:
 #  name: production
 #  initial-nodes:

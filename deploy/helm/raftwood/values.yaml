@@ -90,6 +90,8 @@ service:
   # Other types need TLS.
   type: ClusterIP
   annotations: {}
+# Serves clients of Redis Cluster on port 7000. Needs an image after 1.2.0.
+clusterPort: false
 # Lets only the nodes reach the Raft port. Without TLS nothing else protects it.
 networkPolicy: true
 

@@ -27,4 +27,8 @@ raftwood_settings:
   # For "backup save --at"; see docs/operations/history.md.
   # history: {retention: 24h, max-bytes: 10GiB}
   # Ports for Redis clients. With raftwood_insecure: {port: 6379, sentinel-port: 26379}
-  # redis: {tls-port: 6380, sentinel-tls-port: 26380}
+  # redis:
+  #   tls-port: 6380
+  #   sentinel-tls-port: 26380
+  #   # For clients of Redis Cluster; releases up to 1.2.0 refuse it. With raftwood_insecure: cluster-port
+  #   cluster-tls-port: 7000

@@ -30,6 +30,9 @@ setting that it does not know. So the settings that are newer than 1.0.0 are var
   {{- $_ := set $defaults "node.drain-delay" "10s" }}
   {{- $_ := set $own.redis (empty (include "raftwood.tls" .) | ternary "sentinel-port" "sentinel-tls-port") 26379 }}
 {{- end }}
+{{- if .Values.clusterPort }}
+  {{- $_ := set $own.redis (empty (include "raftwood.tls" .) | ternary "cluster-port" "cluster-tls-port") 7000 }}
+{{- end }}
 {{- if include "raftwood.appSecret" . }}
   {{- $_ := set $own.auth "app-user" .Values.auth.app.user }}
   {{- $_ := set $own.auth "app-password-file" "/run/raftwood/app/password" }}
@@ -44,7 +47,7 @@ setting that it does not know. So the settings that are newer than 1.0.0 are var
     {{- end }}
   {{- end }}
 {{- end }}
-{{- $newer := "^(auth.app-|cluster.(founding-|level-)|history[.]|node.(drain-delay|zone)|redis.(announce-|master-name|sentinel-|work-max)|storage.read-)" }}
+{{- $newer := "^(auth.app-|cluster.(founding-|level-)|history[.]|node.(drain-delay|zone)|redis.(announce-|cluster-|master-name|sentinel-|work-max)|storage.read-)" }}
 {{- $file := dict }}
 {{- $variables := dict }}
 {{- range $key, $value := $all }}

@@ -9,7 +9,7 @@ spec:
     matchLabels: {{- include "raftwood.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: {{ include "raftwood.httpPort" . }}}, {port: 6379}, {port: 26379}]
+    - ports: [{port: {{ include "raftwood.httpPort" . }}}, {port: 6379}, {port: 26379}{{ if .Values.clusterPort }}, {port: 7000}{{ end }}]
     - ports: [{port: 9082}]
       from:
         - podSelector:

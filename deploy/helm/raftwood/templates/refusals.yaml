@@ -22,6 +22,9 @@
 {{- if and (ne .Values.service.type "ClusterIP") (not (include "raftwood.tls" .)) }}
 {{- fail "a service.type other than ClusterIP needs TLS: passwords would leave the cluster unencrypted" }}
 {{- end }}
+{{- if and .Values.clusterPort (not (include "raftwood.since13" .)) }}
+{{- fail "clusterPort needs an image after 1.2.0: remove it, or set image.version if the image is newer than its tag" }}
+{{- end }}
 {{- with .Values.backup.upload }}
 {{- if and (or .command .secret .rcloneImage) (not (and .command $.Values.backup.claim)) }}
 {{- fail "an upload needs both backup.claim and backup.upload.command" }}

@@ -14,6 +14,9 @@ spec:
     {{- if include "raftwood.since11" . }}
     - {name: sentinel, port: 26379}
     {{- end }}
+    {{- if .Values.clusterPort }}
+    - {name: cluster, port: 7000}
+    {{- end }}
 {{- range $name, $port := dict "http" (include "raftwood.httpPort" .) "redis" 6379 }}
 ---
 apiVersion: v1
@@ -26,5 +29,11 @@ spec:
   type: {{ $.Values.service.type }}
   selector: {{- include "raftwood.selector" $ | nindent 4 }}
   ports:
+    {{- if and (eq $name "redis") $.Values.clusterPort }}
+    {{- /* Several ports need names. */}}
+    - {name: redis, port: {{ $port }}, targetPort: redis}
+    - {name: cluster, port: 7000, targetPort: cluster}
+    {{- else }}
     - {port: {{ $port }}, targetPort: {{ $name }}}
+    {{- end }}
 {{- end }}

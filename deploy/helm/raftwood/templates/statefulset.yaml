@@ -70,6 +70,9 @@ spec:
             {{- if include "raftwood.since11" . }}
             - {name: sentinel, containerPort: 26379}
             {{- end }}
+            {{- if .Values.clusterPort }}
+            - {name: cluster, containerPort: 7000}
+            {{- end }}
           {{- if .Values.maintenance }}
           # Process 1 ignores SIGTERM unless it has a handler.
           command: [bash, -c, "trap exit TERM; sleep infinity & wait"]
