@@ -85,6 +85,14 @@ class FunctionsTest {
   }
 
   @Test
+  void readingALibraryPaysForItsFunctions() {
+    load("f", "for i = 1, 999 do redis.register_function('f' .. i, redis.log) end", "");
+
+    // Once to find it, and once to remove it.
+    assertThat(work("function", "delete", "f")).isEqualTo(14_892 + 2 * 1000 * 128);
+  }
+
+  @Test
   void nothingOutlivesACall() {
     load("count", "local n = 0", "n = n + 1 return n");
 

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine.script;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.RefusedException;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
  */
 record StoredLibraries(StorageView view) {
   private static final int FORMAT = 1;
+  private static final long STEPS_PER_FUNCTION = 32;
   private static final Bytes TOTALS = StoredScripts.section(6);
   private static final Bytes LIBRARIES = StoredScripts.section(7);
   private static final Bytes TEXTS = StoredScripts.section(8);
@@ -94,7 +96,7 @@ record StoredLibraries(StorageView view) {
   }
 
   Optional<Library> find(String name) {
-    return view.get(key(LIBRARIES, name)).map(LIBRARY::decode);
+    return view.get(key(LIBRARIES, name)).map(this::library);
   }
 
   Optional<Callee> callee(String name) {
@@ -106,10 +108,19 @@ record StoredLibraries(StorageView view) {
     List<Library> all = new ArrayList<>();
     try (StorageCursor rows = view.scan(KeyRange.prefix(LIBRARIES))) {
       while (rows.next()) {
-        all.add(LIBRARY.decode(rows.value()));
+        all.add(library(rows.value()));
       }
     }
     return all;
+  }
+
+  /** A function has few bytes in the row, and takes far longer to decode than they cost. */
+  private Library library(Bytes row) {
+    Library library = LIBRARY.decode(row);
+    if (view instanceof MeteredView metered) {
+      metered.account().steps(STEPS_PER_FUNCTION * library.functions().size());
+    }
+    return library;
   }
 
   List<String> names() {
