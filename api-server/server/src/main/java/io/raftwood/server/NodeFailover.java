@@ -223,11 +223,17 @@ final class NodeFailover {
 
   private Hello own(List<NodeRecord> nodes) {
     RedisConfig redis = config.redis();
-    boolean told = Feature.CLUSTER_PORT.isEnabledAt(node.levels.level());
+    String host = redis.announceHost().orElseGet(() -> host(nodes));
+    return hello(config.node().name(), state(), host, redis, node.levels.level());
+  }
+
+  /** Cluster ports are told only at a {@code level} at which all nodes can read them. */
+  static Hello hello(String name, Hello.State state, String host, RedisConfig redis, int level) {
+    boolean told = Feature.CLUSTER_PORT.isEnabledAt(level);
     return new Hello(
-        config.node().name(),
-        state(),
-        redis.announceHost().orElseGet(() -> host(nodes)),
+        name,
+        state,
+        host,
         new Hello.Ports(
             redis.announced(RedisConfig.PORT),
             redis.announced(RedisConfig.SENTINEL_PORT),
