@@ -101,8 +101,11 @@ public record MetaSeats(
       return Optional.of(five);
     }
     List<String> three = pick(zones, pool, FEW);
+    // While a voter is down, the group must not come to depend on a spare.
+    List<String> proven =
+        three.stream().filter(node -> voters.contains(node) || dataVoters.contains(node)).toList();
     boolean isNoWorse =
-        voters.size() <= FEW && hasLiveMajority(three) && countLive(three) >= countLive(voters);
+        voters.size() <= FEW && hasLiveMajority(three) && countLive(proven) >= countLive(voters);
     return Optional.of(three)
         .filter(chosen -> chosen.size() == FEW && (live.containsAll(chosen) || isNoWorse));
   }
