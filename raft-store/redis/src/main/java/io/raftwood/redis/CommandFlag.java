@@ -50,6 +50,10 @@ public enum CommandFlag {
   OPTIONAL_DESTINATION,
   /** Outside of transactions and scripts, the command may block until data is available. */
   BLOCKING,
+  /** A read whose reply has an element for each key, which the last argument follows. */
+  READS_EACH_KEY,
+  /** The command is unknown while the cluster's switch for JSON is off. */
+  JSON,
   /** Scripts cannot call the command. */
   NO_SCRIPT,
   /** An argument is a payload of {@code DUMP}, which the receiving node decodes. */

@@ -21,6 +21,7 @@ import java.util.List;
  * @param flushable a bit for each database that the receiving node allows to be flushed
  * @param allowed the databases of the client's user
  * @param channels that user's channels, if the command needs them
+ * @param json whether a script knows the commands of JSON
  */
 public record Invocation(
     List<Bytes> arguments,
@@ -31,7 +32,8 @@ public record Invocation(
     Route route,
     int flushable,
     DatabaseSet allowed,
-    ChannelSet channels) {
+    ChannelSet channels,
+    boolean json) {
   /** The slots of a transaction's first key, under both rules. */
   public record Route(int byName, int byTag) implements RoutingKey {
     /** The route of a request without keys. */
@@ -90,38 +92,47 @@ public record Invocation(
         Route.FIRST_SLOT,
         0,
         DatabaseSet.ALL,
-        ChannelSet.ALL);
+        ChannelSet.ALL,
+        false);
   }
 
   Invocation in(int other) {
-    return new Invocation(arguments, other, slots, seed, mode, route, flushable, allowed, channels);
+    return new Invocation(
+        arguments, other, slots, seed, mode, route, flushable, allowed, channels, json);
   }
 
   public Invocation inMode(Mode other) {
     return new Invocation(
-        arguments, database, slots, seed, other, route, flushable, allowed, channels);
+        arguments, database, slots, seed, other, route, flushable, allowed, channels, json);
   }
 
   /** A copy to send to the group that owns the slots {@code owned}. */
   public Invocation routed(SlotRange owned, long drawnSeed, Route by) {
     return new Invocation(
-        arguments, database, owned, drawnSeed, mode, by, flushable, allowed, channels);
+        arguments, database, owned, drawnSeed, mode, by, flushable, allowed, channels, json);
   }
 
   /** A copy that may flush {@code databases}. Only the builds of feature level 7 can decode it. */
   public Invocation flushing(int databases) {
     return new Invocation(
-        arguments, database, slots, seed, mode, route, databases, allowed, channels);
+        arguments, database, slots, seed, mode, route, databases, allowed, channels, json);
   }
 
   /** A copy for a confined user. Databases need feature level 7, and channels 8. */
   Invocation confinedTo(DatabaseSet databases, ChannelSet usable) {
     return new Invocation(
-        arguments, database, slots, seed, mode, route, flushable, databases, usable);
+        arguments, database, slots, seed, mode, route, flushable, databases, usable, json);
+  }
+
+  /** A copy whose script knows the commands of JSON, which needs feature level 9. */
+  public Invocation withJson() {
+    return new Invocation(
+        arguments, database, slots, seed, mode, route, flushable, allowed, channels, true);
   }
 
   public Invocation withArguments(List<Bytes> others) {
-    return new Invocation(others, database, slots, seed, mode, route, flushable, allowed, channels);
+    return new Invocation(
+        others, database, slots, seed, mode, route, flushable, allowed, channels, json);
   }
 
   public boolean mayFlush(int other) {

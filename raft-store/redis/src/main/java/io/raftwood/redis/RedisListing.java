@@ -3,6 +3,7 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -54,6 +55,15 @@ public sealed interface RedisListing extends RedisCommand {
     /** The only type of objects to list, if {@link #type} names one. */
     public Optional<ObjectType> objectType() {
       return type.map(Bytes::toUtf8).flatMap(ObjectType::of);
+    }
+
+    /** This scan for groups at {@code level}, to which the types since 1.2.0 may be unknown. */
+    public Scan atLevel(int level) {
+      return objectType()
+              .filter(known -> known.level() > Math.max(level, FeatureLevel.RELEASE_1_2))
+              .isPresent()
+          ? new Scan(from, pattern, count, Optional.of(Bytes.EMPTY), strings)
+          : this;
     }
 
     /** The count, within a bound. More names are looked at only if one slot has them. */

@@ -13,6 +13,11 @@ public sealed interface RedisReply {
 
   <R> R dispatch(Handler<R> handler);
 
+  /** A reply that differs between the protocols: a replica does not know the client's. */
+  static RedisReply byProtocol(RedisReply resp2, RedisReply resp3) {
+    return new Shaped(Shape.BY_PROTOCOL, List.of(resp2, resp3));
+  }
+
   /** The null reply, for a missing key or a condition that did not hold. */
   record Nil() implements RedisReply {
     @Override
@@ -86,7 +91,9 @@ public sealed interface RedisReply {
     /** Members of a set. */
     SET,
     /** Keys, each followed by what it has: a map, but an array of pairs to clients of RESP2. */
-    KEYED
+    KEYED,
+    /** No aggregate: the reply for RESP2, and that for RESP3. */
+    BY_PROTOCOL
   }
 
   /**

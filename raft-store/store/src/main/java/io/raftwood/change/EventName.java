@@ -71,15 +71,32 @@ public enum EventName {
   HEXPIRE('h'),
   HPERSIST('h'),
   HEXPIRED('h'),
-  EVICTED('e');
+  EVICTED('e'),
+  JSON_SET('d'),
+  JSON_MSET('d'),
+  JSON_MERGE('d'),
+  JSON_DEL('d'),
+  JSON_CLEAR('d'),
+  JSON_NUMINCRBY('d'),
+  JSON_NUMMULTBY('d'),
+  JSON_TOGGLE('d'),
+  JSON_STRAPPEND('d'),
+  JSON_ARRAPPEND('d'),
+  JSON_ARRINSERT('d'),
+  JSON_ARRPOP('d'),
+  JSON_ARRTRIM('d'),
+  BF_RESERVE('d'),
+  BF_ADD('d');
 
   private static final EventName[] BY_NUMBER = values();
 
   private final char eventClass;
-  private final String text = name().toLowerCase(Locale.ROOT).replace("xgroup_", "xgroup-");
+  private final String text;
 
   EventName(char eventClass) {
     this.eventClass = eventClass;
+    String lower = name().toLowerCase(Locale.ROOT);
+    this.text = eventClass == 'd' ? lower.replace('_', '.') : lower.replace("xgroup_", "xgroup-");
   }
 
   /** The name in keyspace notifications. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param sharding the slot rule and the splits
  * @param leaderZones the zones in which leaders are preferred, the best first
  * @param healing when the replicas of a dead node are rebuilt
+ * @param json whether clients and scripts know the commands of JSON
  */
 public record ClusterMap(
     String clusterId,
@@ -26,7 +27,8 @@ public record ClusterMap(
     CacheRoster cache,
     Sharding sharding,
     List<String> leaderZones,
-    HealingPolicy healing) {
+    HealingPolicy healing,
+    boolean json) {
   public static final String META_GROUP = "meta";
 
   public ClusterMap {
@@ -50,7 +52,8 @@ public record ClusterMap(
         cache,
         Sharding.INITIAL,
         List.of(),
-        HealingPolicy.UNDECIDED);
+        HealingPolicy.UNDECIDED,
+        false);
   }
 
   /** A map without cache. */
@@ -110,34 +113,43 @@ public record ClusterMap(
 
   /** This map with another sharding, at the same epoch. */
   public ClusterMap with(Sharding changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed, leaderZones, healing);
+    return new ClusterMap(
+        clusterId, epoch, nodes, groups, cache, changed, leaderZones, healing, json);
   }
 
   /** This map with other nodes and groups, at the same epoch. */
   public ClusterMap with(List<NodeRecord> newNodes, List<GroupRecord> newGroups) {
     return new ClusterMap(
-        clusterId, epoch, newNodes, newGroups, cache, sharding, leaderZones, healing);
+        clusterId, epoch, newNodes, newGroups, cache, sharding, leaderZones, healing, json);
   }
 
   /** This map with another cache, at the same epoch. */
   public ClusterMap with(CacheRoster changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, changed, sharding, leaderZones, healing);
+    return new ClusterMap(
+        clusterId, epoch, nodes, groups, changed, sharding, leaderZones, healing, json);
   }
 
   /** This map with other preferred zones, at the same epoch. */
   public ClusterMap withLeaderZones(List<String> zones) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, zones, healing);
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, zones, healing, json);
   }
 
   /** This map with another policy for healing, at the same epoch. */
   public ClusterMap with(HealingPolicy changed) {
-    return new ClusterMap(clusterId, epoch, nodes, groups, cache, sharding, leaderZones, changed);
+    return new ClusterMap(
+        clusterId, epoch, nodes, groups, cache, sharding, leaderZones, changed, json);
+  }
+
+  /** This map with JSON on or off, at the same epoch. */
+  public ClusterMap withJson(boolean on) {
+    return new ClusterMap(
+        clusterId, epoch, nodes, groups, cache, sharding, leaderZones, healing, on);
   }
 
   /** This map at the next epoch. */
   public ClusterMap next() {
     return new ClusterMap(
-        clusterId, epoch + 1, nodes, groups, cache, sharding, leaderZones, healing);
+        clusterId, epoch + 1, nodes, groups, cache, sharding, leaderZones, healing, json);
   }
 
   /** This map with its pending split done at {@code revision}, at the same epoch. */

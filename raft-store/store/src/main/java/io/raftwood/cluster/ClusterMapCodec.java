@@ -20,8 +20,8 @@ import java.util.Optional;
  * docs/internals/formats}). Equal maps have equal bytes.
  *
  * <p>The second format adds from when on each node's certificates count, the third the sharding,
- * and the fourth zones and healing. A map that needs none of these has the first one, which builds
- * of the first feature levels read, too.
+ * and the fourth zones, healing and the switch for JSON. A map that needs none of these has the
+ * first one, which builds of the first feature levels read, too.
  */
 public final class ClusterMapCodec {
   private static final Layout<NodeRecord> NODE =
@@ -82,6 +82,7 @@ public final class ClusterMapCodec {
               ClusterMap.class,
               map ->
                   !map.leaderZones().isEmpty()
+                      || map.json()
                       || !map.healing().equals(HealingPolicy.UNDECIDED)
                       || map.nodes().stream().anyMatch(node -> !node.zone().isEmpty()),
               ClusterMapCodec::withZones)
@@ -137,6 +138,7 @@ public final class ClusterMapCodec {
     }
     return map.with(nodes, map.groups())
         .withLeaderZones(f.list(ClusterMap::leaderZones, NAME))
-        .with(f.field(ClusterMap::healing, HealingPolicy.LAYOUT));
+        .with(f.field(ClusterMap::healing, HealingPolicy.LAYOUT))
+        .withJson(f.flag(ClusterMap::json));
   }
 }

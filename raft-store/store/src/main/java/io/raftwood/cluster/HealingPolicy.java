@@ -20,6 +20,7 @@ public record HealingPolicy(
   /** That of an upgraded cluster. */
   public static final HealingPolicy UNDECIDED = new HealingPolicy(false, 0, 0, List.of());
 
+  /** That of a new cluster. Apply uses it, so another one needs a feature level. */
   public static final Duration DELAY = Duration.ofMinutes(30);
 
   /** More than the age up to which a report is current. */

@@ -16,7 +16,8 @@ import io.raftwood.level.Feature;
  * @param modRevision its group's revision at the last write
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
  * @param element of a list a {@link ListIndex}; of a stream, with the value, a {@link StreamPart}
- * @param value of a set's member empty, of a sorted set's member a {@link ScoreValue}
+ * @param value of a set's member empty, of a sorted set's member a {@link ScoreValue}, of a filter
+ *     its {@link BloomHeader} and a block
  * @param fieldExpiryMillis the expiry of a hash's field; 0 = it has none of its own
  */
 public record ElementItem(
@@ -51,6 +52,11 @@ public record ElementItem(
   public ElementItem withFieldExpiry(long millis) {
     return new ElementItem(
         type, object, created, modRevision, expiryMillis, element, value, millis);
+  }
+
+  public ElementItem withValue(Bytes other) {
+    return new ElementItem(
+        type, object, created, modRevision, expiryMillis, element, other, fieldExpiryMillis);
   }
 
   /** The feature level from which a group can store it. */
@@ -140,6 +146,8 @@ public record ElementItem(
       case SORTED_SET -> value.length() == Double.BYTES && isScore(value);
       case LIST -> ListIndex.isOne(element) && value.length() <= KvLimits.LIST_ELEMENT_BYTES_MAX;
       case STREAM -> isStreamPart();
+      case JSON -> element.isEmpty() && value.length() <= KvLimits.FIRST_VALUE_BYTES_MAX;
+      case BLOOM -> BloomHeader.isItem(element, value);
     };
   }
 

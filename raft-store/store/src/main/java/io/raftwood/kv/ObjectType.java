@@ -21,7 +21,11 @@ public enum ObjectType {
   /** Values by position. */
   LIST(4, "list", Feature.SEQUENCES, "LLEN"),
   /** Entries by ID, and further rows for their consumers. */
-  STREAM(5, "stream", Feature.SEQUENCES, "XLEN");
+  STREAM(5, "stream", Feature.SEQUENCES, "XLEN"),
+  /** A document: its text is the only element. */
+  JSON(6, "ReJSON-RL", Feature.JSON, "EXISTS"),
+  /** A filter: its elements are blocks of bits. */
+  BLOOM(7, "MBbloom--", Feature.BLOOM_FILTERS, "BF.CARD");
 
   private static final ObjectType[] ALL = values();
 
@@ -50,7 +54,7 @@ public enum ObjectType {
   /** Whether its elements stand in the order of their positions or IDs, and not of hashes. */
   public boolean isSequence() {
     return switch (this) {
-      case HASH, SET, SORTED_SET -> false;
+      case HASH, SET, SORTED_SET, JSON, BLOOM -> false;
       case LIST, STREAM -> true;
     };
   }
@@ -58,7 +62,7 @@ public enum ObjectType {
   /** Whether it has more than its elements, and so exists without any. */
   public boolean mayBeEmpty() {
     return switch (this) {
-      case HASH, SET, SORTED_SET, LIST -> false;
+      case HASH, SET, SORTED_SET, LIST, JSON, BLOOM -> false;
       case STREAM -> true;
     };
   }
@@ -83,8 +87,8 @@ public enum ObjectType {
     return Optional.empty();
   }
 
-  /** The type that clients of Redis call {@code word}, if there is one. */
+  /** The type that clients of Redis call {@code word}, in any case, if there is one. */
   public static Optional<ObjectType> of(String word) {
-    return Arrays.stream(values()).filter(type -> type.word.equals(word)).findFirst();
+    return Arrays.stream(values()).filter(type -> type.word.equalsIgnoreCase(word)).findFirst();
   }
 }

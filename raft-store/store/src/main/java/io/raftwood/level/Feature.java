@@ -170,6 +170,10 @@ public enum Feature {
   SCRIPTS_AT_LIMITS(9),
   /** The replicas of a dead node can be rebuilt without an operator. */
   HEALING(9),
+  /** JSON documents, and the switch for their commands. */
+  JSON(9),
+  /** Bloom filters. */
+  BLOOM_FILTERS(9),
   /** Nodes tell each other their cluster ports. */
   CLUSTER_PORT(9),
   /** The cluster map has the zones of nodes, and those in which leaders are preferred. */

@@ -33,7 +33,9 @@ class EventsTest {
         zremrangebyrank zremrangebylex zpopmin zpopmax zinterstore zunionstore zdiffstore
         zrangestore georadiusstore geosearchstore lpush rpush lpop rpop linsert lset lrem ltrim
         sortstore xadd xtrim xdel xsetid xgroup-create xgroup-createconsumer xgroup-delconsumer
-        xgroup-destroy xgroup-setid hexpire hpersist hexpired evicted
+        xgroup-destroy xgroup-setid hexpire hpersist hexpired evicted json.set json.mset json.merge
+        json.del json.clear json.numincrby json.nummultby json.toggle json.strappend json.arrappend
+        json.arrinsert json.arrpop json.arrtrim bf.reserve bf.add
         """;
     assertThat(Stream.of(EventName.values()).map(EventName::text))
         .containsExactly(numbered.split("\\s+"));

@@ -17,6 +17,7 @@ import io.raftwood.cluster.command.MembershipCommand.RemoveNode;
 import io.raftwood.cluster.command.MembershipCommand.RevokeCertificates;
 import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.PlacementCommand.ChangePlacement;
+import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
@@ -208,9 +209,9 @@ class NodesTest {
 
   @Test
   void aFoundersDefaultForHealingReplacesNoDecision() {
-    assertThat(apply(new PlacementCommand.SetHealing(0, false))).isEqualTo(accepted(true));
+    assertThat(apply(new PlacementCommand.SetHealing(0))).isEqualTo(accepted(true));
 
-    assertThat(apply(new PlacementCommand.SetHealing(60_000, true))).isEqualTo(accepted(false));
+    assertThat(apply(new SwitchCommand.AdoptDefaults())).isEqualTo(accepted(false));
     assertThat(map().healing().isOn()).isFalse();
   }
 

@@ -43,6 +43,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new GrowCommand())
         .addSubcommand(new LeaderCommand(streams))
         .addSubcommand(new HealingCommand())
+        .addSubcommand(new JsonSwitchCommand())
         .addSubcommand(new TableCommand(streams))
         .addSubcommand(new SnapshotCommand(streams))
         .addSubcommand(new LevelCommand())

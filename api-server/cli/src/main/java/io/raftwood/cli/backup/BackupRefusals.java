@@ -27,7 +27,8 @@ public final class BackupRefusals implements ApiRefusals {
         return "it is not empty, or another restore is in progress: a backup can only be"
             + " restored into a new cluster; nothing was changed";
       case "change-refused":
-        if (request.path().equals(SavedLimits.SET_PATH)) {
+        if (request.path().equals(SavedLimits.SET_PATH)
+            || request.path().startsWith(SavedJsonSwitch.PATH)) {
           return reply.error();
         }
         return "it cannot take over the backup's setting for hash tags now ("

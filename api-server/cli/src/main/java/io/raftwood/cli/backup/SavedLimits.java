@@ -48,13 +48,18 @@ record SavedLimits(CommandSession session) {
               .with(POLICY, limit.getString(POLICY))
               .with("force", "true"));
     } catch (CommandFailedException e) {
-      if (!TOO_OLD.contains(e.token()) && !e.token().equals("change-refused")) {
+      if (!isRefusal(e)) {
         throw e;
       }
       session.warn(
           "raftwood: warning: the limit of database %s is not restored: %s"
               .formatted(limit.get(DATABASE), e.reason()));
     }
+  }
+
+  /** Whether the cluster is too old for a setting, or does not take it. */
+  static boolean isRefusal(CommandFailedException failure) {
+    return TOO_OLD.contains(failure.token()) || failure.token().equals("change-refused");
   }
 
   private List<JSONObject> present() {

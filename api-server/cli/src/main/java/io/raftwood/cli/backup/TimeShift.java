@@ -72,7 +72,7 @@ record TimeShift(Map<String, Long> leads) {
               earlier(item.expiryMillis(), lead),
               item.element(),
               switch (item.type()) {
-                case HASH, SET, SORTED_SET, LIST -> item.value();
+                case HASH, SET, SORTED_SET, LIST, JSON, BLOOM -> item.value();
                 case STREAM -> streamValue(item, lead);
               },
               earlier(item.fieldExpiryMillis(), lead))

@@ -8,6 +8,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.rdb.RdbElement;
+import io.raftwood.redis.rdb.RdbKey;
 import io.raftwood.redis.rdb.RestoredValue;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.Replay;
@@ -122,6 +123,7 @@ final class CommandRewriter {
           switch (CommandTable.replay(verb)) {
             case ELEMENTS_OF_KEY -> pieces(verb, command, 2, ARGUMENTS_MAX);
             case ELEMENTS_OF_GROUP -> pieces(verb, command, 3, ARGUMENTS_MAX);
+            case NEVER -> throw RedisSyntaxException.of(RdbKey.FOREIGN_FILTER);
             case WHOLE, TIMED -> {
               require(
                   command.size() <= ARGUMENTS_MAX,
@@ -221,7 +223,8 @@ final class CommandRewriter {
           RespCodec.command(
               "zadd", key, RedisDoubles.text(ScoreValue.score(element.value())), element.name());
       case LIST -> RespCodec.command("rpush", key, element.value());
-      case STREAM -> throw RedisSyntaxException.of("its value is a stream");
+      case JSON -> RespCodec.command("json.set", key, "$", element.value());
+      case STREAM, BLOOM -> throw RedisSyntaxException.of("its value is a " + type.token());
     };
   }
 

@@ -36,14 +36,24 @@ import picocli.CommandLine.Parameters;
 final class KvRedisCommand extends RecordCommands {
   private static final int DATABASE_MAX = 15;
 
-  /** The types of Redis, as {@code TYPE} calls them. */
+  /** The types of Redis, as {@code TYPE} calls them, or shorter. */
   enum Type {
     string,
     hash,
     list,
     set,
     zset,
-    stream
+    stream,
+    json,
+    bloom;
+
+    String token() {
+      return switch (this) {
+        case json -> ObjectType.JSON.token();
+        case bloom -> ObjectType.BLOOM.token();
+        default -> name();
+      };
+    }
   }
 
   /** Options of these commands. */
@@ -88,7 +98,7 @@ final class KvRedisCommand extends RecordCommands {
     database(session, options)
         .scan(
             pattern,
-            type.map(Type::name).orElse(""),
+            type.map(Type::token).orElse(""),
             true,
             page -> {
               left[0] -=

@@ -1,6 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
 import io.raftwood.cli.text.Cell;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.redis.RedisReply;
@@ -39,14 +40,27 @@ final class RedisElements {
       count = Math.max(1, count / 10);
       reply = keys.read(command());
     }
-    List<RedisReply> parts = parts(RedisKeys.checked(reply));
+    RedisReply page = RedisKeys.checked(reply);
+    more = false;
     return switch (type) {
-      case HASH -> rows(scanned(parts), "field", "value");
-      case SET -> rows(scanned(parts), "member");
-      case SORTED_SET -> advanced(rows(parts, "member", "score"));
-      case LIST -> advanced(rows(parts, "value"));
-      case STREAM -> entries(parts);
+      case HASH -> rows(scanned(parts(page)), "field", "value");
+      case SET -> rows(scanned(parts(page)), "member");
+      case SORTED_SET -> advanced(rows(parts(page), "member", "score"));
+      case LIST -> advanced(rows(parts(page), "value"));
+      case STREAM -> entries(parts(page));
+      case JSON -> rows(page.equals(RedisReply.NIL) ? List.of() : List.of(page), "value");
+      case BLOOM -> rows(parts(page).stream().map(RedisElements::asText).toList(), "name", "value");
     };
+  }
+
+  private static RedisReply asText(RedisReply figure) {
+    if (figure instanceof RedisReply.Status name) {
+      return new RedisReply.Bulk(Bytes.utf8(name.text()));
+    }
+    return new RedisReply.Bulk(
+        figure instanceof RedisReply.Number number
+            ? DecimalText.format(number.number())
+            : Bytes.EMPTY);
   }
 
   private List<Bytes> command() {
@@ -57,6 +71,8 @@ final class RedisElements {
       case SORTED_SET -> command("ZRANGE", "" + index, last, "WITHSCORES");
       case LIST -> command("LRANGE", "" + index, last);
       case STREAM -> command("XRANGE", from, "+", "COUNT", "" + count);
+      case JSON -> command("JSON.GET");
+      case BLOOM -> command("BF.INFO");
     };
   }
 

@@ -76,6 +76,11 @@ public final class ExportCommand implements Callable<Integer> {
               + " or valkey (9 or later).")
   private Optional<String> dialect = Optional.empty();
 
+  @Option(
+      names = "--rdb-json",
+      description = "Includes JSON documents. Only a server that has them can load such a file.")
+  private boolean withJson;
+
   @Mixin private RateOption rate;
 
   @Parameters(paramLabel = "FILE")
@@ -105,7 +110,7 @@ public final class ExportCommand implements Callable<Integer> {
       ClusterReader.run(
           session,
           rdb.isPresent()
-              ? new RdbExport(session, pace, path, streams.out(), rdb.get())::run
+              ? new RdbExport(session, pace, path, streams.out(), rdb.get(), withJson)::run
               : source -> export(session, source, pace));
       return ExitCode.OK;
     } catch (IOException e) {
@@ -125,6 +130,9 @@ public final class ExportCommand implements Callable<Integer> {
     if (rdb ? structure : dialect.isPresent()) {
       throw CommandFailedException.usage(
           "--structure is for --format jsonl, and --rdb-dialect for --format rdb");
+    }
+    if (withJson && !rdb) {
+      throw CommandFailedException.usage("--rdb-json is for --format rdb");
     }
     return rdb
         ? Optional.of(dialect.map(ExportCommand::versionOf).orElse(RdbVersion.COMMON))

@@ -23,6 +23,7 @@ final class RdbExport {
   private final TransferProgress pace;
   private final Optional<Path> file;
   private final OutputStream standardOutput;
+  private final boolean withJson;
   private RdbVersion version;
   private boolean begun;
 
@@ -32,12 +33,14 @@ final class RdbExport {
       TransferProgress pace,
       Optional<Path> file,
       OutputStream standardOutput,
-      RdbVersion version) {
+      RdbVersion version,
+      boolean withJson) {
     this.session = session;
     this.pace = pace;
     this.file = file;
     this.standardOutput = standardOutput;
     this.version = version;
+    this.withJson = withJson;
   }
 
   /** One attempt. */
@@ -54,6 +57,9 @@ final class RdbExport {
                 ? ExportFile.to(file.get(), source.cluster(), false)
                 : ExportFile.to(standardOutput);
         RdbWriter writer = new RdbWriter(out.stream(), version, spools)) {
+      if (withJson) {
+        writer.includeJson();
+      }
       boolean trees =
           RecordPages.read(
               source,

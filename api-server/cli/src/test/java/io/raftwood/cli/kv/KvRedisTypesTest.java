@@ -13,7 +13,7 @@ class KvRedisTypesTest {
   void eachTypeCanBeChosen(ObjectType type) {
     assertThat(KvRedisCommand.Type.values())
         .as("KvRedisCommand.Type")
-        .extracting(Enum::name)
+        .extracting(KvRedisCommand.Type::token)
         .contains(type.token());
   }
 }

@@ -27,7 +27,8 @@ class AdminResponsesTest {
         "/admin/nodes",
         "/admin/groups",
         "/admin/growth",
-        "/admin/healing"
+        "/admin/healing",
+        "/admin/json"
       })
   void respondsAsDeclared(String path) throws IOException {
     OpenApiDocument api = new OpenApiDocument(JSON.parseObject(get("/openapi.json")));

@@ -10,6 +10,7 @@ import io.raftwood.server.response.GroupResponse;
 import io.raftwood.server.response.GrowthResponse;
 import io.raftwood.server.response.HealingResponse;
 import io.raftwood.server.response.HealthResponse;
+import io.raftwood.server.response.JsonSwitchResponse;
 import io.raftwood.server.response.NodeResponse;
 import io.raftwood.server.response.StatusResponse;
 import java.lang.reflect.ParameterizedType;
@@ -48,6 +49,7 @@ class AdminSchemasTest {
     compare("status", StatusResponse.class, api.response("/admin/status"));
     compare("health", HealthResponse.class, api.response("/health"));
     compare("healing", HealingResponse.class, api.response("/admin/healing"));
+    compare("json", JsonSwitchResponse.class, api.response("/admin/json"));
     compare("nodes", NodeResponse.class, api.at(api.response("/admin/nodes"), "items"));
     compare("groups", GroupResponse.class, api.at(api.response("/admin/groups"), "items"));
     for (String path : List.of("growth", "grow", "plan/grow", "grow/cancel", "split")) {

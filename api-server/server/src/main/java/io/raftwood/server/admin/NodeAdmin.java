@@ -246,7 +246,7 @@ public final class NodeAdmin implements ClusterAdmin {
       checks.add(new HealthCheck("hash-tags", false, "waiting to learn whether they are on"));
     }
     if (healer.awaitsDefault()) {
-      checks.add(new HealthCheck("healing", false, "the new cluster is about to turn it on"));
+      checks.add(new HealthCheck("defaults", false, "healing and JSON are about to be turned on"));
     }
     if (levels.beginning()) {
       checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));

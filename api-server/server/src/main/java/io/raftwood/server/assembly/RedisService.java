@@ -5,6 +5,7 @@ import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.memory.ByteBudget;
@@ -110,7 +111,11 @@ public final class RedisService {
     RetryKeys keys = new RetryKeys(host.level());
     StorePolicy policy =
         new StorePolicy(
-            config::mayFlush, config.crossGroupWrites(), config.workMax(), host.level());
+            config::mayFlush,
+            config.crossGroupWrites(),
+            config.workMax(),
+            host.level(),
+            () -> host.cluster().map().filter(ClusterMap::json).isPresent());
     return new RedisBackend(
         new ReplicatedRedisStore(
             new KeyedWrites(host.router(), keys), groups, policy, host.mayLackPins(), limits),
@@ -118,7 +123,8 @@ public final class RedisService {
         () -> host.router().bundle(keys),
         Optional.of(blocking),
         new CrossingCounter(groups, policy, host.cluster().crossings()),
-        limits);
+        limits,
+        policy.json());
   }
 
   private Invalidator invalidator(ByteBudget memory) {

@@ -20,6 +20,7 @@ import io.raftwood.server.http.admin.HashTagsHandler;
 import io.raftwood.server.http.admin.HealingHandler;
 import io.raftwood.server.http.admin.HealthHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
+import io.raftwood.server.http.admin.JsonSwitchHandler;
 import io.raftwood.server.http.admin.LevelHandler;
 import io.raftwood.server.http.admin.NodeControlHandler;
 import io.raftwood.server.http.admin.PlacementHandler;
@@ -144,6 +145,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new DatabasesHandler(admin).routes(),
         new GuardHandler(admin).routes(),
         new HealingHandler(admin).routes(),
+        new JsonSwitchHandler(admin).routes(),
         new TimeHandler(admin.time()).routes(),
         new CacheResetHandler(admin.cache()).routes(),
         new PlacementHandler(admin).routes(),

@@ -59,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -79,6 +80,7 @@ public final class RedisEndpoint {
 
   private final RedisSettings settings;
   private final RedisContext context;
+  private final BooleanSupplier json;
   private final NodeView view;
   private final PubSub pubSub;
   private final Invalidator invalidator;
@@ -148,6 +150,7 @@ public final class RedisEndpoint {
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));
+    this.json = backend.json();
     this.common = commands(dispatcher, backend.crossings(), shared, metrics);
     Map<String, LocalCommand> commands =
         commandsWith(List.of(SentinelCommands.command(view.ready())), false);
@@ -209,7 +212,7 @@ public final class RedisEndpoint {
     own.addAll(more);
     Stream<CommandSignature> forms =
         Stream.concat(CommandTable.forms().stream(), own.stream().map(LocalCommand::form));
-    own.add(CommandList.command(forms.toList(), cluster));
+    own.add(CommandList.command(forms.toList(), cluster, json));
     own.addAll(ServerCommands.ofWebPages());
     return byName(own);
   }

@@ -41,7 +41,8 @@ class DatabaseIsolationTest {
   private static final String LOGIN = "AUTH shop p\r\n";
   private static final List<Integer> FOREIGN = List.of(0, 2);
   private static final List<String> FILL =
-      split("set s @,set @ @,hset h 1 @,rpush l @,sadd t @,zadd z 1 @,xadd e * @ @");
+      split(
+          "set s @,set @ @,hset h 1 @,rpush l @,sadd t @,zadd z 1 @,xadd e * @ @,json.set j $ [\"@\"],bf.add f @");
 
   /** Each data command gets those of about its arity; one must get past its syntax check. */
   private static final List<String> ARGUMENTS =
@@ -50,6 +51,7 @@ class DatabaseIsolationTest {
               + "own out db 2,1 z,1 z min,1 l left,0 1 z min,0 1 l left,out 1 z,out z 0 -1,"
               + "l l left left,l l left left 0,e 1 1 1 1,z 1 1 1 km,z 1 1 km,h fields 1 1,"
               + "h 1 fields 1 1,h fields 1 1 1,streams e 0,group g c streams e >,return(1) 0,"
+              + "j,j $,j $ 1,j $ 0 0,memory j,f,f 1,f items 1,"
               + "encoding s,out z frommember 1 byradius 1 km,"
               + "\"#!lua\\x20name=l\\n\","
               + "0".repeat(40)

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /** The manual's table of commands is that of the server. */
 class RedisPageTest {
   private static final Path PAGE = Checkout.path("docs/redis/commands.md");
-  private static final Pattern NAME = Pattern.compile("`([A-Z_-]+)`");
-  private static final Pattern REPLY_NAME = Pattern.compile("\\$\\d+\r\n([\\w-]+)\r\n");
+  private static final Pattern NAME = Pattern.compile("`([A-Z_.-]+)`");
+  private static final Pattern REPLY_NAME = Pattern.compile("\\$\\d+\r\n([\\w.-]+)\r\n");
   private static final Pattern NO = Pattern.compile(" no( |[.:;].*)");
 
   @Test

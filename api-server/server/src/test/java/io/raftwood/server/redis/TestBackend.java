@@ -70,7 +70,8 @@ public final class TestBackend {
         bundles,
         blocking,
         new CrossingCounter(data, StorePolicy.flushing(any -> false), crossings),
-        new LimitGate());
+        new LimitGate(),
+        () -> true);
   }
 
   private record Leases(

@@ -59,6 +59,9 @@ public final class Workloads {
   /** Flushes and eviction; needs feature level 8. */
   public static final String CACHES = "caches";
 
+  /** JSON documents and Bloom filters; needs feature level 9. */
+  public static final String DOCUMENTS = "documents";
+
   /** The change feed, which older builds lack. */
   public static final String WATCH = "watch";
 
@@ -80,7 +83,9 @@ public final class Workloads {
 
   /** The workloads that use the Redis protocol. */
   public static final List<String> OF_REDIS =
-      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES, CACHES);
+      List.of(
+          REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES, CACHES,
+          DOCUMENTS);
 
   /** The workloads that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
@@ -136,6 +141,7 @@ public final class Workloads {
       case TRACKING -> Optional.of(new TrackingWorkload());
       case PIPELINES -> Optional.of(new PipelinesWorkload());
       case GROUPS -> Optional.of(new GroupsWorkload());
+      case DOCUMENTS -> Optional.of(new DocumentsWorkload());
       default -> Optional.empty();
     };
   }

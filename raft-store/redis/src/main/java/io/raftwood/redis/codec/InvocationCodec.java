@@ -20,6 +20,10 @@ import java.util.List;
 public final class InvocationCodec {
   private static final int TAG = 128;
   private static final int MODE_OFFSET = 2;
+
+  /** A bit beside the database. */
+  private static final int JSON = 0x80;
+
   private static final Mode[] MODES = Mode.values();
 
   private InvocationCodec() {}
@@ -39,7 +43,7 @@ public final class InvocationCodec {
     ByteWriter writer =
         RedisFields.start(TAG, (int) RedisFields.bytes(arguments))
             .u8(invocation.mode().ordinal())
-            .u8(invocation.database())
+            .u8(invocation.database() | (invocation.json() ? JSON : 0))
             .u16(invocation.slots().from())
             .u16(invocation.slots().to())
             .u64(invocation.seed())
@@ -102,7 +106,16 @@ public final class InvocationCodec {
         reader.expectEnd();
       }
       return new Invocation(
-          arguments, database, slots, seed, mode, route, flushable, allowed, channels);
+          arguments,
+          database & ~JSON,
+          slots,
+          seed,
+          mode,
+          route,
+          flushable,
+          allowed,
+          channels,
+          database >= JSON);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("an invocation: " + e.getMessage());
     }

@@ -13,10 +13,14 @@ import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.machine.blocking.BlockingCommands;
 import io.raftwood.redis.machine.blocking.ReceiptCommands;
 import io.raftwood.redis.machine.blocking.WaitQueries;
+import io.raftwood.redis.machine.bloom.BloomCommands;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.geo.GeoCommands;
 import io.raftwood.redis.machine.hash.FieldExpiryCommands;
+import io.raftwood.redis.machine.json.JsonEdits;
+import io.raftwood.redis.machine.json.JsonReads;
+import io.raftwood.redis.machine.json.JsonWrites;
 import io.raftwood.redis.machine.key.DatabaseCommands;
 import io.raftwood.redis.machine.key.DumpCommands;
 import io.raftwood.redis.machine.key.KeyReader;
@@ -77,6 +81,10 @@ public final class CommandTable {
               ConditionalCommands.ALL,
               HyperLogLogCommands.ALL,
               GeoCommands.ALL,
+              JsonWrites.ALL,
+              JsonEdits.ALL,
+              JsonReads.ALL,
+              BloomCommands.ALL,
               BlockingCommands.ALL,
               SortCommand.ALL,
               DumpCommands.ALL,
@@ -172,8 +180,12 @@ public final class CommandTable {
 
   /** Whether an option of that command may name a key beyond those of its form. */
   public static boolean hasOptionalDestination(CommandSignature form) {
-    return BY_NAME.containsKey(form.name())
-        && BY_NAME.get(form.name()).has(CommandFlag.OPTIONAL_DESTINATION);
+    return has(form.name(), CommandFlag.OPTIONAL_DESTINATION);
+  }
+
+  /** Whether there is a command {@code name}, in lower case, that has {@code flag}. */
+  public static boolean has(String name, CommandFlag flag) {
+    return BY_NAME.containsKey(name) && BY_NAME.get(name).has(flag);
   }
 
   /** The source key of a command with an optional destination, and that key if it is given. */

@@ -77,7 +77,7 @@ final class ListingCommands {
       return keys(keys.pattern());
     }
     if (listing instanceof RedisListing.Scan scan) {
-      return scan(scan);
+      return scan(scan.atLevel(context.level()));
     }
     if (listing instanceof RedisListing.Clear clear) {
       return flush(clear.databases(context.database()));

@@ -111,7 +111,7 @@ public final class DumpPayload {
     Decoding decoding = new Decoding(growth);
     RdbInput in = RdbInput.of(payload, end, decoding::expand);
     try (ValueReader reader = new ValueReader(in, little(bytes).getChar(end), Optional.empty())) {
-      ValueReader.Encoding encoding = reader.encoding();
+      ValueReader.Encoding encoding = reader.atValue(reader.encoding());
       RestoredValue.begin(decoding.out, encoding.type());
       Optional<String> refusal = reader.read(encoding, decoding::add);
       in.expectEnd();

@@ -12,9 +12,15 @@ final class ForeignData {
 
   /** Skips a module's data, and returns the name of its type. */
   static String skipModuleValue(RdbInput in) {
-    byte[] id = new ByteWriter().u64(in.number()).toBytes().unsafeArray();
+    return skipModuleValue(in, in.number());
+  }
+
+  /** The same, once the module's {@code id} has been read. */
+  static String skipModuleValue(RdbInput in, long id) {
     skipModuleFields(in);
-    return Base64.getUrlEncoder().encodeToString(id).substring(0, MODULE_NAME_LENGTH);
+    return Base64.getUrlEncoder()
+        .encodeToString(new ByteWriter().u64(id).toBytes().unsafeArray())
+        .substring(0, MODULE_NAME_LENGTH);
   }
 
   private static void skipModuleFields(RdbInput in) {

@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param expiryMillis 0 = never
  */
 public record RdbKey(int database, Bytes name, Optional<ObjectType> type, long expiryMillis) {
+  /** Why such a key is left out. */
+  public static final String FOREIGN_FILTER = "Raftwood cannot read the Bloom filters of Redis";
+
   public boolean isLiveAt(long millis) {
     return expiryMillis == 0 || expiryMillis > millis;
   }

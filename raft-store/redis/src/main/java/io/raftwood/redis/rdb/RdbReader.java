@@ -79,8 +79,9 @@ public final class RdbReader implements AutoCloseable {
       }
       follow(opcode);
     }
-    unread = Optional.of(values.encoding());
+    ValueReader.Encoding named = values.encoding();
     Bytes name = in.string(2 * KvLimits.KEY_BYTES_MAX).orElse(Bytes.EMPTY);
+    unread = Optional.of(values.atValue(named));
     return Optional.of(new RdbKey(database, name, unread.get().type(), expiryMillis));
   }
 

@@ -1,35 +1,34 @@
 package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.BloomHeader;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Writes an RDB file from the items of a backup, and counts what the format cannot hold. The same
  * items give the same bytes. Methods throw {@link UncheckedIOException}. Not thread-safe.
  */
 public final class RdbWriter implements AutoCloseable {
-  private static final int TABLES_NAMED = 10;
-
   private final RdbOutput out;
   private final RdbVersion version;
   private final Path spoolDirectory;
-  private final NavigableSet<String> tables = new TreeSet<>();
+  private final LeftOut tables = new LeftOut();
+  private final LeftOut documents = new LeftOut();
+  private final LeftOut filters = new LeftOut();
   private Optional<OpenObject> open = Optional.empty();
   private int database = -1;
   private long checksum;
   private long bytes;
   private long keys;
-  private long tableRecords;
+  private boolean withJson;
   private boolean expiringFields;
   private boolean disputed;
 
@@ -40,6 +39,11 @@ public final class RdbWriter implements AutoCloseable {
     this.version = version;
     this.spoolDirectory = spoolDirectory;
     this.out = new RdbOutput(new Summed(stream)).raw(Bytes.utf8(version.header));
+  }
+
+  /** Also writes JSON documents, so that only a server that has that type loads the file. */
+  public void includeJson() {
+    withJson = true;
   }
 
   /** Adds a library of functions; before any item. */
@@ -65,11 +69,7 @@ public final class RdbWriter implements AutoCloseable {
       begin(key, RdbCodes.STRING);
       out.string(record.value());
     } else {
-      tableRecords++;
-      tables.add(record.id().table().toUtf8());
-    }
-    if (tables.size() > TABLES_NAMED + 1) {
-      tables.pollLast();
+      tables.add(record.id().table());
     }
   }
 
@@ -78,6 +78,10 @@ public final class RdbWriter implements AutoCloseable {
         new RdbKey(itsDatabase, item.object(), Optional.of(item.type()), item.expiryMillis());
     RdbElement element = RdbElement.of(item);
     if (!key.isLiveAt(clockMillis) || !element.isLiveAt(clockMillis)) {
+      return;
+    }
+    if (item.type() == ObjectType.BLOOM || item.type() == ObjectType.JSON && !withJson) {
+      leaveOut(item);
       return;
     }
     if (open.isEmpty() || !open.get().key.equals(key)) {
@@ -89,6 +93,15 @@ public final class RdbWriter implements AutoCloseable {
     }
     expiringFields |= element.expiryMillis() != 0;
     open.get().value.add(element);
+  }
+
+  /** Every filter has its first block. */
+  private void leaveOut(ElementItem item) {
+    if (item.type() == ObjectType.JSON) {
+      documents.add(item.object());
+    } else if (item.element().equals(BloomHeader.blockName(0))) {
+      filters.add(item.object());
+    }
   }
 
   private void endObject() {
@@ -125,24 +138,16 @@ public final class RdbWriter implements AutoCloseable {
    */
   public String finish(boolean trees) {
     endObject();
-    String leftOut = leftOutTables() + (trees ? "the trees; " : "") + "the versions of keys";
+    String leftOut =
+        documents.describe("%2$d JSON document%3$s (%1$s) without --rdb-json; ")
+            + filters.describe("%2$d Bloom filter%3$s (%1$s); ")
+            + tables.describe("hustdb's tables (%s) with %d record%s; ")
+            + (trees ? "the trees; " : "")
+            + "the versions of keys";
     out.u8(RdbCodes.AUX).string(Bytes.utf8("raftwood-left-out")).string(Bytes.utf8(leftOut));
     out.u8(RdbCodes.END);
     out.little(checksum);
     return leftOut;
-  }
-
-  private String leftOutTables() {
-    if (tables.isEmpty()) {
-      return "";
-    }
-    String named = tables.stream().limit(TABLES_NAMED).collect(Collectors.joining(", "));
-    return "hustdb's tables (%s%s) with %s record%s; "
-        .formatted(
-            named,
-            tables.size() > TABLES_NAMED ? ", ..." : "",
-            tableRecords,
-            tableRecords == 1 ? "" : "s");
   }
 
   /** Says if some of the version's servers cannot read the finished file. */

@@ -24,6 +24,9 @@ final class ValueReader implements AutoCloseable {
   private static final int PLAIN_NODE = 1;
   private static final int PACKED_NODE = 2;
 
+  /** Stands in until the value begins, which names its module. */
+  private static final Encoding OF_MODULE = foreign(ForeignData::skipModuleValue);
+
   private static final Map<Integer, Encoding> COMMON =
       Map.ofEntries(
           entry(RdbCodes.STRING, new Encoding(Optional.empty(), ValueReader::string)),
@@ -44,7 +47,7 @@ final class ValueReader implements AutoCloseable {
           stream(RdbCodes.STREAM),
           stream(RdbCodes.STREAM_COUNTERS),
           stream(RdbCodes.STREAM_ACTIVE_TIMES),
-          entry(RdbCodes.MODULE, foreign(ForeignData::skipModuleValue)));
+          entry(RdbCodes.MODULE, OF_MODULE));
 
   private static final Map<Integer, Encoding> OF_REDIS =
       Map.ofEntries(
@@ -115,6 +118,11 @@ final class ValueReader implements AutoCloseable {
               .formatted(code, version));
     }
     return known;
+  }
+
+  /** Completes {@code named} where its value begins. */
+  Encoding atValue(Encoding named) {
+    return named.equals(OF_MODULE) ? ModuleValues.encoding(in) : named;
   }
 
   /** See {@link RdbReader#readValue}. */

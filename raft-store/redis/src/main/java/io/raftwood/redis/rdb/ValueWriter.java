@@ -9,7 +9,7 @@ import java.util.Optional;
  * count, so nothing is written until all are known. Nothing is compressed.
  */
 sealed interface ValueWriter extends AutoCloseable
-    permits CollectionWriter, HashWriter, StreamWriter {
+    permits CollectionWriter, HashWriter, StreamWriter, ModuleValues.Writer {
   static ValueWriter of(ObjectType type, RdbVersion version, Optional<Path> spoolDirectory) {
     return switch (type) {
       case HASH -> new HashWriter(version, new Spool(spoolDirectory));
@@ -17,6 +17,7 @@ sealed interface ValueWriter extends AutoCloseable
       case SORTED_SET -> CollectionWriter.ofSortedSet(new Spool(spoolDirectory));
       case LIST -> CollectionWriter.ofList(new Spool(spoolDirectory));
       case STREAM -> new StreamWriter(version, spoolDirectory);
+      case JSON, BLOOM -> new ModuleValues.Writer(type, new Spool(spoolDirectory));
     };
   }
 

@@ -55,6 +55,10 @@ record ReplyToLua(Budget budget, boolean resp3) implements RedisReply.Handler<Ob
 
   @Override
   public Object resp3(RedisReply.Resp3 reply) {
+    if (reply.type() == RedisReply.Resp3.Type.BOOLEAN) {
+      boolean holds = reply.text().at(0) == 't';
+      return resp3 ? Boolean.valueOf(holds) : number(new RedisReply.Number(holds ? 1 : 0));
+    }
     if (reply.type() != RedisReply.Resp3.Type.DOUBLE) {
       throw new IllegalArgumentException("only scripts give such replies, and none calls another");
     }
@@ -71,18 +75,25 @@ record ReplyToLua(Budget budget, boolean resp3) implements RedisReply.Handler<Ob
   @Override
   public Object shaped(RedisReply.Shaped reply) {
     List<RedisReply> parts = reply.replies();
-    if (!resp3 && reply.shape() != Shape.KEYED) {
+    if (reply.shape() == Shape.BY_PROTOCOL) {
+      return parts.get(resp3 ? 1 : 0).dispatch(this);
+    }
+    return aggregate(reply.shape(), parts);
+  }
+
+  private Object aggregate(Shape given, List<RedisReply> parts) {
+    if (!resp3 && given != Shape.KEYED) {
       return sequence(parts);
     }
-    Shape shape = resp3 ? reply.shape() : Shape.PAIRS;
+    Shape shape = resp3 ? given : Shape.PAIRS;
     LuaTable table = new LuaTable(budget);
     int stride = shape == Shape.SET ? 1 : 2;
     for (int i = 0; i < parts.size(); i += stride) {
       budget.step(stride);
       switch (shape) {
         case SET -> table.put(parts.get(i).dispatch(this), true);
-        case MAP, KEYED -> table.put(parts.get(i).dispatch(this), parts.get(i + 1).dispatch(this));
         case PAIRS -> table.put(i / 2 + 1, sequence(parts.subList(i, i + 2)));
+        default -> table.put(parts.get(i).dispatch(this), parts.get(i + 1).dispatch(this));
       }
     }
     if (shape == Shape.PAIRS) {

@@ -9,6 +9,7 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
@@ -67,6 +68,7 @@ final class DividedCommand {
       return writes && !many.ifNoneExists();
     }
     return plain instanceof RedisRead.GetMany
+        || plain.has(CommandFlag.READS_EACH_KEY)
         || plain instanceof RedisRead.Exists
         || plain instanceof RedisWrite.Delete;
   }
@@ -132,6 +134,13 @@ final class DividedCommand {
       return new RedisWrite.SetMany(pick(many.pairs(), positions), false);
     }
     List<Bytes> keys = pick(RedisTransaction.keys(whole), positions);
+    if (whole instanceof GenericCommand generic) {
+      List<Bytes> all = generic.invocation().arguments();
+      List<Bytes> arguments = new ArrayList<>(List.of(all.get(0), all.get(all.size() - 1)));
+      arguments.addAll(1, keys);
+      return new GenericCommand(
+          generic.invocation().withArguments(arguments), keys, generic.flags());
+    }
     if (whole instanceof RedisWrite.Delete delete) {
       return new RedisWrite.Delete(keys, delete.flush());
     }
@@ -149,6 +158,7 @@ final class DividedCommand {
       Function<RedisCommand, CompletableFuture<Replicated<RedisReply>>> send) {
     boolean returnsValues =
         command instanceof RedisTransaction
+            || command.has(CommandFlag.READS_EACH_KEY)
             || InDatabase.unwrap(command) instanceof RedisRead.GetMany;
     CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     for (Part part : parts) {

@@ -402,6 +402,9 @@ public final class ReplicatedRedisStore implements GroupStore {
     }
     int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
     RedisListing plain = listing instanceof RedisListing.Of of ? of.listing() : listing;
+    if (plain instanceof RedisListing.Scan scan) {
+      plain = scan.atLevel(policy.level().getAsInt());
+    }
     if (plain instanceof RedisListing.Clear clear) {
       return flushes.run(clear.databases(selected), options.alone());
     }

@@ -8,6 +8,7 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 
@@ -19,10 +20,21 @@ import java.util.function.IntSupplier;
  * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
  * @param workMax the work limit of a script or transaction
  * @param level the cluster's feature level: below 7, a node may be unable to decode these settings
+ * @param json whether the cluster's switch for JSON is on, which it can be from level 9
  */
 public record StorePolicy(
-    IntPredicate mayFlush, boolean dividesWrites, long workMax, IntSupplier level) {
+    IntPredicate mayFlush,
+    boolean dividesWrites,
+    long workMax,
+    IntSupplier level,
+    BooleanSupplier json) {
   public static final long DEFAULT_WORK_MAX = LevelLimits.RELEASE_1_1.transactionWork();
+
+  /** With JSON as in a cluster that was founded at its {@code level}. */
+  public StorePolicy(
+      IntPredicate mayFlush, boolean dividesWrites, long workMax, IntSupplier level) {
+    this(mayFlush, dividesWrites, workMax, level, () -> Feature.JSON.isEnabledAt(level.getAsInt()));
+  }
 
   /** The defaults at the newest level, but for flushes. */
   public static StorePolicy flushing(IntPredicate mayFlush) {
@@ -32,7 +44,7 @@ public record StorePolicy(
   /** The policy for {@code command} if a client of Redis Cluster has sent it. */
   StorePolicy ofBatched(RedisCommand command, SlotRule rule) {
     return ClusterSlot.isSharedByChance(command, rule)
-        ? new StorePolicy(mayFlush, true, workMax, level)
+        ? new StorePolicy(mayFlush, true, workMax, level, json)
         : this;
   }
 

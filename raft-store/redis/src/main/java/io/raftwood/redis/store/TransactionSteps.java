@@ -148,6 +148,9 @@ record TransactionSteps(StorePolicy policy) {
     if (command instanceof GenericCommand generic) {
       long seed = ThreadLocalRandom.current().nextLong();
       Invocation routed = generic.invocation().routed(slots, seed, route);
+      if (generic.has(CommandFlag.SCRIPT) && policy.json().getAsBoolean()) {
+        routed = routed.withJson();
+      }
       boolean mayFlush =
           generic.writes()
               && (generic.has(CommandFlag.SCRIPT) || generic.has(CommandFlag.ALL_KEYS));

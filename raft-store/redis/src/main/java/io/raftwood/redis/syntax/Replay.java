@@ -12,5 +12,8 @@ public enum Replay {
   ELEMENTS_OF_GROUP,
 
   /** Only if it is rewritten: it may set an expiry, so its effect depends on the source's clock. */
-  TIMED
+  TIMED,
+
+  /** Not at all: its key cannot have been copied. */
+  NEVER
 }

@@ -58,6 +58,11 @@ class ByteCountsTest {
   private static final int STEPS = Integer.getInteger("raftwood.redis.calls", 4000);
   private static final int DATABASES = 2;
   private static final String UNDONE = "redis.pcall(unpack(ARGV)) redis.call('set', 'k', 'v')";
+  private static final String OF_DOCUMENTS =
+      "json.set $key . [1,\"$id\"]|json.mset $key . [$digit] $key [0] \"$id\"|json.del $key [$index]"
+          + "|json.arrappend $key . \"$id\"|json.arrpop $key|json.clear $key|$seldom|copy a b replace";
+  private static final String OF_FILTERS =
+      "bf.reserve $key 0.01 $digit|bf.madd $key $id $id*30|$seldom|copy a b replace";
 
   private final InMemoryRedis redis = ObjectSample.newStore(LEVEL - 1);
   private final SplittableRandom random = new SplittableRandom(Seeds.chosen());
@@ -74,6 +79,8 @@ class ByteCountsTest {
       case SORTED_SET -> List.of(new SortedSetCalls(random)::next, generic(GenericCalls.OF_GEO));
       case LIST -> List.of(generic(GenericCalls.OF_LISTS), generic(GenericCalls.OF_SORT));
       case STREAM -> List.of(generic(StreamCalls.OF_STREAMS), generic(StreamCalls.OF_GROUPS));
+      case JSON -> List.of(generic(OF_DOCUMENTS));
+      case BLOOM -> List.of(generic(OF_FILTERS));
     };
   }
 
@@ -85,6 +92,9 @@ class ByteCountsTest {
   @MethodSource("io.raftwood.fixtures.ObjectSample#all")
   void countsEqualARecountAfterAnyHistory(ObjectSample sample) {
     List<Supplier<List<Bytes>>> kinds = callsOf(sample.type());
+    if (sample.type().level() == LEVEL) {
+      raise();
+    }
     List<Measurement> late = List.of();
     List<Bytes> backup = List.of();
     for (int step = 0; step < STEPS; step++) {

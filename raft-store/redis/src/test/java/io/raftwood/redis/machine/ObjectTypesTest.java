@@ -78,12 +78,19 @@ class ObjectTypesTest {
 
   @ParameterizedTest
   @MethodSource(SAMPLES)
-  void anRdbFileHasIt(ObjectSample sample, @TempDir Path spool) {
+  void anRdbFileHasItOrNamesIt(ObjectSample sample, @TempDir Path spool) {
     InMemoryRedis source = sample.storedAs(KEY);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (RdbWriter writer = new RdbWriter(file, RdbVersion.REDIS, spool)) {
+      writer.includeJson();
       ObjectSample.backup(source).forEach(item -> writer.add(item, source.clockMillis()));
-      writer.finish(false);
+      String leftOut = writer.finish(false);
+      if (sample.type() == ObjectType.BLOOM) {
+        // No Redis could read it.
+        assertThat(leftOut).startsWith("1 Bloom filter (k); ");
+        assertThat(writer.keys()).isZero();
+        return;
+      }
     }
 
     List<Bytes> items = new ArrayList<>();

@@ -30,7 +30,8 @@ class FullDiskRuleTest {
       calls(
           """
       set k 1, hset h f 1, sadd s m, zadd z 1 m, rpush l m, rpush queue job, xadd x 1-1 f v,
-      xgroup create x g 0, xreadgroup group g c streams x >, xadd x 1-2 f v, geoadd geo 1 1 m""");
+      xgroup create x g 0, xreadgroup group g c streams x >, xadd x 1-2 f v, geoadd geo 1 1 m,
+      json.set j $ [1,true,"s"]""");
 
   private static final List<String> TAKING =
       calls(
@@ -78,6 +79,17 @@ class FullDiskRuleTest {
       geosearchstore n geo frommember m byradius 1 km, georadius geo 1 1 1 km store n,
       georadiusbymember geo m 1 km store n""");
 
+  private static final List<String> ADDING_NOTHING_FROM_9 =
+      calls("json.del j $[0], json.forget j, json.clear j, json.arrpop j, json.arrtrim j $ 0 0");
+
+  private static final List<String> GROWING_FROM_9 =
+      calls(
+          """
+      json.set n $ 1, json.mset n $ 1, json.merge n $ 1, json.numincrby j $[0] 1,
+      json.nummultby j $[0] 2, json.toggle j $[1], json.strappend j $[2] "s", json.arrappend j $ 1,
+      json.arrinsert j $ 0 1, bf.reserve n 0.1 9, bf.add n m, bf.madd n m, bf.insert n items m,
+      bf.loadchunk n 1 m""");
+
   private static final List<String> FLUSHING = calls("flushdb, flushall");
 
   private static final List<String> NOT_IN_SCRIPTS =
@@ -91,7 +103,8 @@ class FullDiskRuleTest {
 
   @Test
   void everyWriteHasASample() {
-    List<String> samples = join(List.of(ALL, FLUSHING, NOT_IN_SCRIPTS));
+    List<String> samples =
+        join(List.of(ALL, ADDING_NOTHING_FROM_9, GROWING_FROM_9, FLUSHING, NOT_IN_SCRIPTS));
 
     assertThat(CommandTable.forms())
         .filteredOn(CommandSignature::writes)
@@ -108,6 +121,13 @@ class FullDiskRuleTest {
   @Test
   void scriptsCountWhatClientsDo() {
     assertScripts(FeatureLevel.NEWEST, join(List.of(TAKING, TAKING_FROM_8)), GROWING);
+  }
+
+  @Test
+  void documentsMayOnlyShrinkAndFiltersNotChange() {
+    assertThat(join(List.of(ADDING_NOTHING_FROM_9, GROWING_FROM_9)))
+        .filteredOn(call -> !runs(FeatureLevel.NEWEST, call))
+        .isEqualTo(GROWING_FROM_9);
   }
 
   private static void assertScripts(int level, List<String> taking, List<String> refused) {

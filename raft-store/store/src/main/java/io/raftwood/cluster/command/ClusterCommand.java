@@ -5,7 +5,12 @@ package io.raftwood.cluster.command;
  * ClusterMachine}.
  */
 public sealed interface ClusterCommand
-    permits MembershipCommand, PlacementCommand, UsersCommand, CacheRosterCommand, ShardingCommand {
+    permits SwitchCommand,
+        MembershipCommand,
+        PlacementCommand,
+        UsersCommand,
+        CacheRosterCommand,
+        ShardingCommand {
   <R> R dispatch(Handler<R> handler);
 
   /** One method for each command: a new command does not compile until everyone handles it. */
@@ -39,6 +44,10 @@ public sealed interface ClusterCommand
     R heal(PlacementCommand.Heal command);
 
     R endHealing(PlacementCommand.EndHealing command);
+
+    R adoptDefaults(SwitchCommand.AdoptDefaults command);
+
+    R setJson(SwitchCommand.SetJson command);
 
     R putUser(UsersCommand.PutUser command);
 

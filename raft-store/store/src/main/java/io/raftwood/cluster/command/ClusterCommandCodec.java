@@ -39,6 +39,8 @@ import io.raftwood.cluster.command.PlacementCommand.SetHealing;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ShardingCommand.RuleChecked;
 import io.raftwood.cluster.command.ShardingCommand.SetRule;
+import io.raftwood.cluster.command.SwitchCommand.AdoptDefaults;
+import io.raftwood.cluster.command.SwitchCommand.SetJson;
 import io.raftwood.cluster.command.UsersCommand.ChangeUser;
 import io.raftwood.cluster.command.UsersCommand.PutUser;
 import io.raftwood.cluster.command.UsersCommand.RemoveUser;
@@ -68,6 +70,8 @@ public final class ClusterCommandCodec {
   private static final int PAUSE_HEALING = 34;
   private static final int HEAL = 35;
   private static final int END_HEALING = 36;
+  private static final int ADOPT_DEFAULTS = 37;
+  private static final int SET_JSON = 38;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -240,7 +244,7 @@ public final class ClusterCommandCodec {
           .add(
               SET_HEALING,
               SetHealing.class,
-              f -> new SetHealing(f.counter(SetHealing::delayMillis), f.flag(SetHealing::initial)))
+              f -> new SetHealing(f.counter(SetHealing::delayMillis)))
           .add(
               PAUSE_HEALING,
               PauseHealing.class,
@@ -255,6 +259,8 @@ public final class ClusterCommandCodec {
                       f.counter(Heal::expectedEpoch),
                       f.varint(Heal::millis, 0, Long.MAX_VALUE)))
           .add(END_HEALING, EndHealing.class, f -> new EndHealing(f.field(EndHealing::node, NAME)))
+          .add(ADOPT_DEFAULTS, AdoptDefaults.class, f -> new AdoptDefaults())
+          .add(SET_JSON, SetJson.class, f -> new SetJson(f.flag(SetJson::on)))
           .exhaustive()
           .inFormat(1);
 
@@ -279,6 +285,7 @@ public final class ClusterCommandCodec {
       case PUT_EXTENDED_USER, CHANGE_USER -> Feature.USER_CHANGES.level();
       case SET_ZONE, PREFER_ZONES -> Feature.ZONES.level();
       case SET_HEALING, PAUSE_HEALING, HEAL, END_HEALING -> Feature.HEALING.level();
+      case ADOPT_DEFAULTS, SET_JSON -> Feature.JSON.level();
       default -> tag >= CHANGE_SPLIT ? Feature.SPLITS.level() : FeatureLevel.FIRST;
     };
   }

@@ -52,13 +52,8 @@ public sealed interface PlacementCommand extends ClusterCommand {
     }
   }
 
-  /**
-   * Turns healing on or off.
-   *
-   * @param delayMillis see {@link HealingPolicy}
-   * @param initial whether it is a founder's default, which replaces no decision
-   */
-  record SetHealing(long delayMillis, boolean initial) implements PlacementCommand {
+  /** Turns healing on or off; see {@link HealingPolicy} for the delay. */
+  record SetHealing(long delayMillis) implements PlacementCommand {
     public SetHealing {
       if (!HealingPolicy.isDelay(delayMillis)) {
         throw new IllegalArgumentException("a delay of " + delayMillis + " ms");

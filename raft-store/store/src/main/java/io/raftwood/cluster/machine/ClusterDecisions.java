@@ -9,6 +9,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.raft.machine.ApplyContext;
@@ -98,17 +99,27 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
 
   @Override
   public ClusterResult preferZones(PlacementCommand.PreferZones command) {
-    return onMap(
-        map -> new NodeDecisions(state, map, level).become(map.withLeaderZones(command.zones())));
+    return change(map -> map.withLeaderZones(command.zones()));
   }
 
   @Override
   public ClusterResult setHealing(PlacementCommand.SetHealing command) {
-    return onHealing(
-        policy ->
-            command.initial() && policy.decided()
-                ? policy
-                : policy.withDelay(command.delayMillis()));
+    return onHealing(policy -> policy.withDelay(command.delayMillis()));
+  }
+
+  @Override
+  public ClusterResult adoptDefaults(SwitchCommand.AdoptDefaults command) {
+    long delay = HealingPolicy.DELAY.toMillis();
+    return change(
+        map ->
+            map.healing().decided()
+                ? map
+                : map.with(map.healing().withDelay(delay)).withJson(true));
+  }
+
+  @Override
+  public ClusterResult setJson(SwitchCommand.SetJson command) {
+    return change(map -> map.withJson(command.on()));
   }
 
   @Override
@@ -194,8 +205,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   private ClusterResult onHealing(UnaryOperator<HealingPolicy> change) {
-    return onMap(
-        map -> new NodeDecisions(state, map, level).become(map.with(change.apply(map.healing()))));
+    return change(map -> map.with(change.apply(map.healing())));
+  }
+
+  private ClusterResult change(UnaryOperator<ClusterMap> next) {
+    return onMap(map -> new NodeDecisions(state, map, level).become(next.apply(map)));
   }
 
   private ClusterResult onMap(Function<ClusterMap, ClusterResult> decision) {

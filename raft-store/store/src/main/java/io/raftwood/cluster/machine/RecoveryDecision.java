@@ -73,7 +73,8 @@ final class RecoveryDecision {
             cache,
             divided.sharding().withGoal(Optional.empty()),
             map.leaderZones(),
-            map.healing());
+            map.healing(),
+            map.json());
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }

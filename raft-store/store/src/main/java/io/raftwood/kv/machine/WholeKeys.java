@@ -9,6 +9,8 @@ import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.object.BloomArchive;
+import io.raftwood.kv.object.Documents;
 import io.raftwood.kv.object.ObjectArchive;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
@@ -70,7 +72,7 @@ final class WholeKeys {
     return exists ? Landing.REPLACED : Landing.WRITTEN;
   }
 
-  /** Whether a new object takes them all: one type, a list without gaps, groups before members. */
+  /** Whether a new object takes them all: one type, no gaps, groups before members. */
   private static boolean isConsistent(List<ElementItem> elements) {
     ObjectType type = elements.get(0).type();
     if (elements.stream().anyMatch(element -> element.type() != type)) {
@@ -81,6 +83,8 @@ final class WholeKeys {
           IntStream.range(0, elements.size())
               .allMatch(i -> ListIndex.index(elements.get(i).element()) == i);
       case STREAM -> hasItsGroups(elements);
+      case JSON -> elements.stream().allMatch(item -> Documents.checked(item).isPresent());
+      case BLOOM -> BloomArchive.isWhole(elements);
       case HASH, SET, SORTED_SET -> true;
     };
   }

@@ -54,7 +54,7 @@ public final class ElementSample {
               ObjectKeys.position(
                   object.number(), object.firstPosition() + object.size() / RUNS * run),
               object.sequence().to());
-      case HASH, SET, SORTED_SET ->
+      case HASH, SET, SORTED_SET, JSON, BLOOM ->
           ObjectKeys.elements(object.number(), ObjectKeys.PLACES / RUNS * run);
     };
   }

@@ -111,7 +111,10 @@ public final class ObjectArchive {
     return switch (found.type()) {
       case LIST -> ListArchive.take(new FoundList(found), object, last, page);
       case STREAM -> StreamArchive.take(found, object, last, page);
-      case HASH, SET, SORTED_SET ->
+      case BLOOM ->
+          takeElements(found, object, last.flatMap(at -> BloomArchive.element(found, at)), page)
+              .map(element -> BloomArchive.place(found, element));
+      case HASH, SET, SORTED_SET, JSON ->
           found.isOrdered()
               ? takeInOrder(found, object, last, page)
               : takeElements(found, object, last, page);
@@ -145,7 +148,9 @@ public final class ObjectArchive {
             head.modRevision(),
             head.expiryMillis(),
             ObjectKeys.elementOf(rows.key()),
-            FieldRow.value(row),
+            head.type() == ObjectType.BLOOM
+                ? BloomArchive.value(head.detail(), FieldRow.value(row))
+                : FieldRow.value(row),
             FieldRow.expiryMillis(row))
         .encode();
   }
@@ -176,6 +181,12 @@ public final class ObjectArchive {
     if (item.isExpiredAt(context.clockMillis())) {
       return Landing.EXPIRED;
     }
+    return Documents.checked(item)
+        .map(checked -> putChecked(context, rule, checked))
+        .orElse(Landing.REFUSED);
+  }
+
+  private static Landing putChecked(ApplyContext context, RestoreRule rule, ElementItem item) {
     StoredObject object = new StoredObject(context, item.object());
     long last = object.row().map(ObjectRow::modRevision).orElse(0L);
     Landing landing =
@@ -188,6 +199,8 @@ public final class ObjectArchive {
             case LIST -> ListArchive.put(new StoredList(object), rule, item);
             case STREAM -> StreamArchive.put(new StoredStream(context, object), rule, item);
             case HASH, SET, SORTED_SET -> putElement(object, rule, item);
+            case JSON -> Documents.put(object, rule, item);
+            case BLOOM -> BloomArchive.put(object, rule, item);
           };
     }
     if (landing == Landing.WRITTEN) {

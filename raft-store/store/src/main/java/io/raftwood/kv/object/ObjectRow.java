@@ -172,8 +172,8 @@ public record ObjectRow(
     // The bands of a sorted set describe its tombstones.
     Bytes kept =
         switch (type) {
-          case HASH -> detail;
-          case SET, SORTED_SET, LIST, STREAM -> Bytes.EMPTY;
+          case HASH, BLOOM -> detail;
+          case SET, SORTED_SET, LIST, STREAM, JSON -> Bytes.EMPTY;
         };
     return new ObjectRow(
         type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, kept, count);
@@ -198,7 +198,8 @@ public record ObjectRow(
     return switch (type) {
       case LIST -> KeyRange.of(from, ObjectKeys.position(number, firstPosition() + size));
       case STREAM -> KeyRange.of(from, ObjectKeys.order(number, ObjectKeys.ELEMENTS + 1));
-      case HASH, SET, SORTED_SET -> throw new IllegalStateException(type + " is no sequence");
+      case HASH, SET, SORTED_SET, JSON, BLOOM ->
+          throw new IllegalStateException(type + " is no sequence");
     };
   }
 
@@ -215,7 +216,7 @@ public record ObjectRow(
     return switch (type) {
       case LIST -> sequence();
       case STREAM -> new KeyRange(sequence().from(), all.to());
-      case HASH, SET, SORTED_SET -> all;
+      case HASH, SET, SORTED_SET, JSON, BLOOM -> all;
     };
   }
 

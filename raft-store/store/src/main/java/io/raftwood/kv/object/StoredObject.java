@@ -28,6 +28,8 @@ import java.util.function.BiConsumer;
  * exist, unless its type {@linkplain ObjectType#mayBeEmpty allows it}.
  */
 public final class StoredObject {
+  /** For {@link #overwrite}: there is no such element yet. */
+  public static final int ABSENT = -1;
 
   /** Objects up to this size are removed at once if the budget allows; others by a purge. */
   private static final int REMOVED_AT_ONCE = 64;
@@ -180,7 +182,8 @@ public final class StoredObject {
     return switch (present.orElseThrow().type()) {
       case HASH -> hash.put(element, value, expiryMillis);
       case SET, SORTED_SET -> members().put(element, value);
-      case LIST, STREAM -> throw new IllegalStateException("its elements have no names");
+      case LIST, STREAM, JSON, BLOOM ->
+          throw new IllegalStateException("its elements have no names");
     };
   }
 
@@ -189,8 +192,25 @@ public final class StoredObject {
     return switch (present.orElseThrow().type()) {
       case HASH -> hash.remove(element);
       case SET, SORTED_SET -> members().remove(element);
-      case LIST, STREAM -> throw new IllegalStateException("its elements have no names");
+      case LIST, STREAM, JSON, BLOOM ->
+          throw new IllegalStateException("its elements have no names");
     };
+  }
+
+  /** Writes an element of a document or filter, whose value had {@code oldLength}, unread. */
+  public void overwrite(Bytes element, int oldLength, Bytes value) {
+    ObjectRow row = present.orElseThrow();
+    if (oldLength == ABSENT) {
+      present = Optional.of(row.plus(1));
+    } else {
+      elements.discount((long) element.length() + oldLength);
+    }
+    elements.add(ObjectKeys.element(row.number(), element), FieldRow.encode(0, 0, value));
+  }
+
+  /** Replaces the {@link FoundObject#detail} of the object, which exists. */
+  public void describe(Bytes detail) {
+    present = Optional.of(present.orElseThrow().withDetail(detail));
   }
 
   /** The members of the object, which exists and is a set or sorted set. */
@@ -369,7 +389,7 @@ public final class StoredObject {
   }
 
   /**
-   * Makes it a copy of the list or stream {@code from}, which may be of another database.
+   * Makes it a copy of {@code from}, row by row, which may be of another database.
    *
    * @param copied is given the key and the value of each row before anything is changed
    */

@@ -8,6 +8,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.PlacementCommand;
+import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.MetaClient;
@@ -118,7 +119,7 @@ public final class Healer {
       return;
     }
     if (awaitsDefault()) {
-      proposal = propose(new PlacementCommand.SetHealing(HealingPolicy.DELAY.toMillis(), true));
+      proposal = propose(new SwitchCommand.AdoptDefaults());
       return;
     }
     ClusterMap map = groups.directory().map().orElseThrow();
@@ -138,7 +139,7 @@ public final class Healer {
     audit(replicas.leadsMeta() ? reasons : Map.of());
   }
 
-  /** Whether this node has founded a cluster in which healing is not on yet. */
+  /** Whether this node has founded a cluster that has not adopted its defaults yet. */
   public boolean awaitsDefault() {
     return groups.directory().map().filter(map -> !map.healing().decided()).isPresent()
         && Feature.HEALING.isEnabledAt(groups.level().getAsInt())

@@ -77,7 +77,7 @@ final class Operator {
   }
 
   CompletableFuture<String> healAfter(Duration delay) {
-    return propose(new PlacementCommand.SetHealing(delay.toMillis(), false));
+    return propose(new PlacementCommand.SetHealing(delay.toMillis()));
   }
 
   CompletableFuture<String> pauseHealing(Duration pause) {

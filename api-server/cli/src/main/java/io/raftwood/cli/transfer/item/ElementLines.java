@@ -24,11 +24,12 @@ final class ElementLines {
 
   static String of(int database, ElementItem item) {
     return switch (item.type()) {
-      case HASH -> named(database, item).put("value", item.value()).toString();
+      case HASH, BLOOM -> named(database, item).put("value", item.value()).toString();
       case SET -> named(database, item).toString();
       case SORTED_SET ->
           named(database, item).literal("score", text(ScoreValue.score(item.value()))).toString();
       case LIST -> indexed(database, item).put("value", item.value()).toString();
+      case JSON -> withMetadata(begin(database, item), item).put("value", item.value()).toString();
       case STREAM -> StreamLines.of(database, item);
     };
   }

@@ -14,6 +14,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.object.Documents;
 import io.raftwood.redis.script.Script;
 import io.raftwood.tree.model.TreeLimits;
 import java.math.BigDecimal;
@@ -170,19 +171,30 @@ public final class ExportedLine {
                         "type " + PrintableBytes.escaped(word) + " is unknown"));
     Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
     Bytes element =
-        type == ObjectType.LIST
-            ? ListIndex.of(whole("index", 0, ListIndex.MAX).orElseThrow(() -> missing("index")))
-            : bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
-    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
-    Bytes value =
         switch (type) {
-          case HASH -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
-          case SET -> Bytes.EMPTY;
-          case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
-          case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
-          case STREAM -> throw new MalformedJsonException("a stream has lines of its own kinds");
+          case LIST ->
+              ListIndex.of(whole("index", 0, ListIndex.MAX).orElseThrow(() -> missing("index")));
+          case JSON -> Bytes.EMPTY;
+          case HASH, SET, SORTED_SET, STREAM, BLOOM ->
+              bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
         };
-    return new ElementItem(type, key, 0, 0, expires, element, value, fieldExpiry(type));
+    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
+    ElementItem item =
+        new ElementItem(type, key, 0, 0, expires, element, value(type), fieldExpiry(type));
+    return Optional.of(item)
+        .filter(ElementItem::isInBounds)
+        .flatMap(Documents::checked)
+        .orElseThrow(() -> new MalformedJsonException("the value is not one of a " + type.token()));
+  }
+
+  private Bytes value(ObjectType type) {
+    return switch (type) {
+      case HASH, JSON, BLOOM -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
+      case SET -> Bytes.EMPTY;
+      case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
+      case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
+      case STREAM -> throw new MalformedJsonException("a stream has lines of its own kinds");
+    };
   }
 
   private long fieldExpiry(ObjectType type) {

@@ -5,11 +5,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Sha256;
 import io.raftwood.cli.transfer.item.ItemSink;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.StreamPart;
 import io.raftwood.raft.DatabaseKey;
+import io.raftwood.redis.json.JsonOrder;
+import io.raftwood.redis.json.JsonValue;
 import io.raftwood.redis.rdb.Spool;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -91,9 +92,13 @@ final class KeyDigests implements ItemSink, AutoCloseable {
   public void element(int database, ElementItem item) {
     if (!item.isExpiredAt(System.currentTimeMillis())) {
       long hash =
-          item.type() == ObjectType.STREAM
-              ? hashOfStreamPart(item)
-              : hash(item.element(), item.value(), item.fieldExpiryMillis());
+          switch (item.type()) {
+            case STREAM -> hashOfStreamPart(item);
+            // Redis respells numbers, and reorders members.
+            case JSON -> JsonOrder.digest(JsonValue.of(item.value(), steps -> {}));
+            case HASH, SET, SORTED_SET, LIST, BLOOM ->
+                hash(item.element(), item.value(), item.fieldExpiryMillis());
+          };
       add(
           new DatabaseKey(database, item.object()),
           new KeyDigest(

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.redis.RedisKey.Piece;
+import io.raftwood.document.JsonParser;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
@@ -14,6 +15,7 @@ import io.raftwood.kv.ScoreValue;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.rdb.RdbKey;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,7 +112,9 @@ final class RedisReads {
       }
       String argument = source.text(reply);
       Optional<ObjectType> type = ObjectType.of(argument);
-      if (type.isPresent() && !hasLevel.test(type.get().level())) {
+      if (type.equals(Optional.of(ObjectType.BLOOM))) {
+        position.leftOut(name, RdbKey.FOREIGN_FILTER);
+      } else if (type.isPresent() && !hasLevel.test(type.get().level())) {
         position.leftOut(
             name, "a %s needs feature level %d".formatted(argument, type.get().level()));
       } else if (type.isPresent() || argument.equals("string")) {
@@ -134,7 +138,8 @@ final class RedisReads {
       case SET -> command("SSCAN", key.name(), cursor, "COUNT", count);
       case SORTED_SET -> command("ZSCAN", key.name(), cursor, "COUNT", count);
       case LIST -> command("LRANGE", key.name(), cursor, Long.parseLong(cursor) + count - 1);
-      case STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
+      case JSON -> command("JSON.GET", key.name());
+      case STREAM, BLOOM -> throw new IllegalArgumentException("has no cursor: " + key);
     };
   }
 
@@ -265,14 +270,24 @@ final class RedisReads {
       return Optional.of(
           new Piece(key, expiryMillis, FIRST_CURSOR, Map.of(Bytes.EMPTY, source.bytes(content))));
     }
-    List<RedisReply> page = source.parts(content);
     return switch (key.type().get()) {
-      case HASH -> pieceOfScan(key, expiryMillis, page, rest -> source.bytes(rest.next()));
-      case SET -> pieceOfScan(key, expiryMillis, page, rest -> Bytes.EMPTY);
-      case SORTED_SET -> pieceOfScan(key, expiryMillis, page, rest -> score(rest.next()));
-      case LIST -> pieceOfList(key, expiryMillis, Long.parseLong(cursor), page);
-      case STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
+      case HASH -> pieceOfScan(key, expiryMillis, content, rest -> source.bytes(rest.next()));
+      case SET -> pieceOfScan(key, expiryMillis, content, rest -> Bytes.EMPTY);
+      case SORTED_SET -> pieceOfScan(key, expiryMillis, content, rest -> score(rest.next()));
+      case LIST -> pieceOfList(key, expiryMillis, Long.parseLong(cursor), source.parts(content));
+      case JSON -> pieceOfDocument(key, expiryMillis, source.bytes(content));
+      case STREAM, BLOOM -> throw new IllegalArgumentException("has no cursor: " + key);
     };
+  }
+
+  private Optional<Piece> pieceOfDocument(RedisKey key, long expiryMillis, Bytes text) {
+    try {
+      Bytes compact = JsonParser.compact(text, steps -> {});
+      return Optional.of(new Piece(key, expiryMillis, FIRST_CURSOR, Map.of(Bytes.EMPTY, compact)));
+    } catch (MalformedBytesException e) {
+      position.leftOut(key.name(), "the document cannot be read: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private long expiryMillis(long said) {
@@ -328,8 +343,9 @@ final class RedisReads {
   private Optional<Piece> pieceOfScan(
       RedisKey key,
       long expiryMillis,
-      List<RedisReply> page,
+      RedisReply content,
       Function<Iterator<RedisReply>, Bytes> value) {
+    List<RedisReply> page = source.parts(content);
     List<RedisReply> elements = source.parts(page.get(1));
     if (elements.stream().anyMatch(type -> isRefused(key.name(), type))) {
       return Optional.empty();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.MalformedJsonException;
+import io.raftwood.kv.BloomHeader;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
@@ -82,15 +83,29 @@ class ExportedLineTest {
   void elementsAreReadBackToo() {
     Random random = new Random(35);
     for (int i = 0; i < 3000; i++) {
-      ObjectType type = ObjectType.values()[i % 4];
+      ObjectType type = ObjectType.values()[i % ObjectType.values().length];
+      if (type == ObjectType.STREAM) {
+        continue;
+      }
       double score = i % 10 == 0 ? Double.NEGATIVE_INFINITY : random.nextGaussian() * 1e9;
       Bytes value =
           switch (type) {
             case HASH, LIST, STREAM -> bytes(random);
             case SET -> Bytes.EMPTY;
             case SORTED_SET -> ScoreValue.of(score);
+            case JSON -> Bytes.utf8("{\"é\\n\":" + i + "}");
+            case BLOOM ->
+                new BloomHeader(0.01, 100, 2, i, 1, i)
+                    .encode()
+                    .concat(Bytes.wrap(new byte[BloomHeader.BLOCK_BYTES]));
           };
-      Bytes element = type == ObjectType.LIST ? ListIndex.of(i) : bytes(random);
+      Bytes element =
+          switch (type) {
+            case LIST -> ListIndex.of(i);
+            case JSON -> Bytes.EMPTY;
+            case BLOOM -> BloomHeader.blockName(i);
+            default -> bytes(random);
+          };
       ElementItem item = new ElementItem(type, bytes(random), 0, 0, i % 2 * i, element, value);
       assertThat(ExportedLine.of(ElementLines.of(0, item)).element()).isEqualTo(item);
     }

@@ -25,8 +25,8 @@ public record HealingHandler(ClusterAdmin admin) {
   public List<Route> routes() {
     return List.of(
         Route.only("GET", "admin/healing", OutcomeGroup.ADMIN, call -> call.respond(status())),
-        change("on", call -> new PlacementCommand.SetHealing(delay(call), false)),
-        change("off", call -> new PlacementCommand.SetHealing(0, false)),
+        change("on", call -> new PlacementCommand.SetHealing(delay(call))),
+        change("off", call -> new PlacementCommand.SetHealing(0)),
         change(
             "pause",
             call ->

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.machine.CommandTable;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,8 +55,24 @@ public final class CommandList {
 
   /**
    * Creates the command, which lists {@code forms} and itself, on a {@code cluster} port or not.
+   * Clients look there for {@code json}, so it has those commands only while that is on.
    */
-  public static LocalCommand command(List<CommandSignature> forms, boolean cluster) {
+  public static LocalCommand command(
+      List<CommandSignature> forms, boolean cluster, BooleanSupplier json) {
+    LocalCommand all = command(forms, cluster);
+    LocalCommand others =
+        command(
+            forms.stream()
+                .filter(form -> !CommandTable.has(form.name(), CommandFlag.JSON))
+                .toList(),
+            cluster);
+    return new LocalCommand(
+        all.form(),
+        false,
+        (session, arguments) -> (json.getAsBoolean() ? all : others).run(session, arguments));
+  }
+
+  private static LocalCommand command(List<CommandSignature> forms, boolean cluster) {
     List<CommandSignature> all = new ArrayList<>(forms);
     all.add(LocalCommand.form("command", -1));
     CommandList list = new CommandList(all, cluster);

@@ -1,8 +1,11 @@
 package io.raftwood.server.redis.connection;
 
 import io.raftwood.memory.ReplyScope;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.Reply;
@@ -70,9 +73,15 @@ public final class RequestQueue {
 
   public void add(Request request, long nanos) {
     waiting.add(
-        session.node().sentinel()
+        session.node().sentinel() || isHidden(request)
             ? ParsedRequest.local(request, context.commands(), nanos, session.database())
             : ParsedRequest.of(request, context.commands(), nanos, session.database()));
+  }
+
+  private boolean isHidden(Request request) {
+    return !request.arguments().isEmpty()
+        && !context.backend().json().getAsBoolean()
+        && CommandTable.has(Arguments.lower(request.arguments().get(0)), CommandFlag.JSON);
   }
 
   /** Queues a protocol error: {@code error} is the connection's last reply. */

@@ -239,6 +239,7 @@ public final class ReplyWriter {
           }
         }
         case PAIRS -> ReplyWriter.this.array(inPairs ? parts.size() / 2 : parts.size());
+        case BY_PROTOCOL -> parts = List.of(parts.get(version < NEWEST_VERSION ? 0 : 1));
       }
       for (int i = 0; i < parts.size(); i++) {
         if (inPairs && i % 2 == 0) {

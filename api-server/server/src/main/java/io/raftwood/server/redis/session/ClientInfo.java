@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
 public final class ClientInfo {
   private static final Set<String> WITH_SUBCOMMANDS =
       Set.of(
-          ("acl client cluster command config function latency memory object pubsub script"
-                  + " sentinel slowlog xgroup xinfo")
+          "acl client cluster command config latency memory object pubsub script sentinel slowlog xgroup xinfo"
               .split(" ", 0));
   private static final Pattern SUBCOMMAND = Pattern.compile("[a-z-]{1,32}");
 

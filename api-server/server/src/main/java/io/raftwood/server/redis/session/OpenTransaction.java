@@ -117,7 +117,7 @@ public final class OpenTransaction {
     List<Bytes> arguments = call.request().arguments();
     if (call.refusal().isPresent()) {
       // As in Redis, the arguments of a known command are validated only at execution.
-      return arguments.isEmpty() || !CommandTable.accepts(arguments)
+      return call.name().isEmpty() || !CommandTable.accepts(arguments)
           ? call.refusal()
           : Optional.empty();
     }

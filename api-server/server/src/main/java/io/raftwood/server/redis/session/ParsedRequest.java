@@ -93,7 +93,7 @@ public record ParsedRequest(
 
   /** This request for the database {@code selected}, without its user's rights. */
   public ParsedRequest in(int selected) {
-    return selected == database || own.isPresent()
+    return selected == database || own.isPresent() || name.isEmpty()
         ? this
         : of(request, Map.of(), begunNanos, selected);
   }

@@ -7,6 +7,7 @@ import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,4 +22,5 @@ public record RedisBackend(
     Supplier<Bundle> bundles,
     Optional<Blocking> blocking,
     CrossingCounter crossings,
-    LimitGate limits) {}
+    LimitGate limits,
+    BooleanSupplier json) {}

@@ -35,6 +35,8 @@ export const TYPES = {
   set: { name: 'set', unit: 'member', units: 'members' },
   zset: { name: 'sorted set', unit: 'member', units: 'members' },
   stream: { name: 'stream', unit: 'entry', units: 'entries' },
+  'ReJSON-RL': { name: 'JSON document', unit: 'document', units: 'documents' },
+  'MBbloom--': { name: 'Bloom filter', unit: 'item', units: 'items' },
 };
 
 /** Well below what one request may describe. */

@@ -165,17 +165,36 @@ const NEWEST_FIRST = {
   }),
 };
 
+/**
+ * The order of a type that is shown as one text.
+ *
+ * @param {(key: string) => string[]} page
+ * @param {(reply: any) => string} [text]
+ * @returns {Order}
+ */
+function whole(page, text = (reply) => reply) {
+  return { search: '', page, items: (reply) => ({ items: reply === null ? [] : [{ name: '', value: text(reply) }], next: '' }) };
+}
+
+/**
+ * The node indents, since JavaScript would round long integers.
+ *
+ * @param {string} key
+ */
+function readDocument(key) {
+  return ['JSON.GET', key, 'INDENT', '  ', 'NEWLINE', '\n', 'SPACE', ' '];
+}
+
+/** @param {any[]} info the reply to `BF.INFO` */
+function figures(info) {
+  return pairs(info.map((part) => String(part?.text ?? part ?? 'none'))).map((pair) => pair.join(': ')).join('\n');
+}
+
 /** @type {Record<string, Type>} */
 export const COMMANDS = {
   string: {
     heads: [],
-    orders: [
-      {
-        search: '',
-        page: (key) => ['GET', key],
-        items: (value) => ({ items: value === null ? [] : [{ name: '', value }], next: '' }),
-      },
-    ],
+    orders: [whole((key) => ['GET', key])],
     valued: 'Value',
     add: (key, { value }) => ['SET', key, value, 'NX'],
     read: (key) => ['GET', key],
@@ -239,5 +258,19 @@ export const COMMANDS = {
     valued: 'Value',
     add: (key, { name, value }) => ['XADD', key, '*', name, value],
     remove: (key, { name }) => ['XDEL', key, name],
+  },
+  'ReJSON-RL': {
+    heads: [],
+    orders: [whole(readDocument)],
+    valued: 'Value',
+    add: (key, { value }) => ['JSON.SET', key, '$', value, 'NX'],
+    read: readDocument,
+    write: (key, { value }) => ['JSON.SET', key, '$', value],
+  },
+  'MBbloom--': {
+    heads: [],
+    orders: [whole((key) => ['BF.INFO', key], figures)],
+    valued: 'Item',
+    add: (key, { value }) => ['BF.ADD', key, value],
   },
 };

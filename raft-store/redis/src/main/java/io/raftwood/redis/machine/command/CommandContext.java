@@ -271,6 +271,11 @@ public final class CommandContext {
     return invocation.mayFlush(other);
   }
 
+  /** See {@link Invocation#json}. */
+  public boolean knowsJson() {
+    return invocation.json();
+  }
+
   /** Keys and objects for reading, with what the command has changed so far. */
   public FoundNames found() {
     return found(database);

@@ -115,10 +115,14 @@ public final class StoredName {
   /** Copies the key, which must exist, with its expiry into the database of {@code into}. */
   public void copy(ApplyContext into, Bytes to) {
     Optional<FoundObject> found = object.flatMap(StoredObject::found);
-    if (found.isPresent() && found.get().type().isSequence()) {
-      copyRows(found.get(), new StoredObject(into, to));
-    } else if (found.isPresent()) {
-      copy(found.get(), into, to);
+    if (found.isPresent()) {
+      Runnable copy =
+          switch (found.get().type()) {
+            case HASH, SET, SORTED_SET -> () -> copy(found.get(), into, to);
+            case LIST, STREAM, JSON, BLOOM ->
+                () -> copyRows(found.get(), new StoredObject(into, to));
+          };
+      copy.run();
     } else {
       FoundKey from = key.found().orElseThrow();
       new StoredKey(into, to).write(from.value(), from.expiryMillis());

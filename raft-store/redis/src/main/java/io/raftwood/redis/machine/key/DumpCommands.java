@@ -9,7 +9,10 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.object.BloomArchive;
+import io.raftwood.kv.object.Documents;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredKey;
@@ -94,7 +97,8 @@ public final class DumpCommands {
         DumpPayload.ofObject(
             object.type(),
             switch (object.type()) {
-              case HASH, SET, SORTED_SET, LIST -> out -> forEach(object, charge.andThen(out));
+              case HASH, SET, SORTED_SET, LIST, JSON -> out -> forEach(object, charge.andThen(out));
+              case BLOOM -> out -> forEachBlock(object, charge.andThen(out));
               case STREAM -> out -> forEachPart(context, object, charge.andThen(out));
             }));
   }
@@ -109,6 +113,14 @@ public final class DumpCommands {
           }
           action.accept(new RdbElement(part.place().encode(), part.value()));
         });
+  }
+
+  private static void forEachBlock(FoundObject filter, Consumer<RdbElement> action) {
+    forEach(
+        filter,
+        block ->
+            action.accept(
+                new RdbElement(block.name(), BloomArchive.value(filter.detail(), block.value()))));
   }
 
   private static void forEach(FoundObject object, Consumer<RdbElement> action) {
@@ -132,6 +144,9 @@ public final class DumpCommands {
     long expiry = expiry(Arguments.number(ttl), options.contains("absttl") ? 0 : now);
     try {
       RdbKey key = new RdbKey(context.database(), name, value.type(), expiry);
+      if (key.type().filter(type -> type.level() > context.level()).isPresent()) {
+        throw new MalformedBytesException("a type of a later level");
+      }
       if (!key.isLiveAt(now)) {
         stored.clear(name);
       } else if (key.type().isEmpty()) {
@@ -191,6 +206,10 @@ public final class DumpCommands {
             throw new MalformedBytesException("an invalid or repeated element");
           }
         });
+    FoundObject restored = object.found().orElseThrow();
+    if (restored.type() == ObjectType.BLOOM && !BloomArchive.isComplete(restored)) {
+      throw new MalformedBytesException("a filter lacks blocks");
+    }
     object.save(EventName.RESTORE);
   }
 
@@ -204,6 +223,8 @@ public final class DumpCommands {
         yield true;
       }
       case STREAM -> StreamArchive.add(new StoredStream(context, object), item);
+      case JSON -> Documents.add(object, item);
+      case BLOOM -> BloomArchive.add(object, item);
     };
   }
 }

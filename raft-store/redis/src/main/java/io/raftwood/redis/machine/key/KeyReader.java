@@ -160,6 +160,7 @@ public record KeyReader(QueryContext context) implements RedisRead.Handler<Redis
       case SORTED_SET -> object.size() <= SMALL_SORTED_SET ? "listpack" : "skiplist";
       case LIST -> "quicklist";
       case STREAM -> "stream";
+      case JSON, BLOOM -> "raw";
     };
   }
 

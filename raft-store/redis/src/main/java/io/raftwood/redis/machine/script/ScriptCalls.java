@@ -90,6 +90,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     return context
         .find(name, arguments)
         .filter(spec -> spec.level() <= context.level() || spec.has(CommandFlag.ALL_KEYS))
+        .filter(spec -> !spec.has(CommandFlag.JSON) || context.knowsJson())
         .or(() -> Optional.ofNullable(OF_CONNECTION.get(name)));
   }
 

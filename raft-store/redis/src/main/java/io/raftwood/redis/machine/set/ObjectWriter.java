@@ -31,7 +31,8 @@ public final class ObjectWriter extends HashWrites {
           case HASH -> EventName.HDEL;
           case SET -> EventName.SREM;
           case SORTED_SET -> EventName.ZREM;
-          case LIST, STREAM -> throw new IllegalArgumentException("its elements have no names");
+          case LIST, STREAM, JSON, BLOOM ->
+              throw new IllegalArgumentException("its elements have no names");
         };
     return remove(names().object(command.key(), command.type()), command.elements(), event);
   }

@@ -1,0 +1,2 @@
+/** The commands of Bloom filters, as RedisBloom has them. */
+package io.raftwood.redis.machine.bloom;

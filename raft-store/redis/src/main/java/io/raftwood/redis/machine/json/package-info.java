@@ -1,0 +1,2 @@
+/** The commands of JSON documents, as RedisJSON has them. */
+package io.raftwood.redis.machine.json;

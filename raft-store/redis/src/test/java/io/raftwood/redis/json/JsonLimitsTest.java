@@ -1,0 +1,93 @@
+package io.raftwood.redis.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.document.JsonParser;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.Seeds;
+import io.raftwood.redis.RedisReply;
+import java.nio.charset.StandardCharsets;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is no JSON, or exceeds a limit, is refused and changes nothing. */
+class JsonLimitsTest {
+  private static final String SMALL = "{\"n\":9223372036854775807,\"a\":[1e308]}";
+
+  private final InMemoryRedis redis = new InMemoryRedis();
+
+  private String refusal(String... call) {
+    RedisReply before = redis.call("json.get", "k");
+    RedisReply reply = redis.call(call);
+    assertThat(redis.call("json.get", "k").equals(before)).as("unchanged").isTrue();
+    return ((RedisReply.Error) reply).message();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "{'a':1}",
+        "[1,]",
+        "[01]",
+        "1.",
+        "-",
+        "+1",
+        "1e999",
+        "nul",
+        "1 2",
+        "{\"a\"}",
+        "\"\\ud800\"",
+        "\"\\x\"",
+        "\"\n\"",
+        "NaN"
+      })
+  void onlyJsonIsStored(String text) {
+    assertThat(refusal("json.set", "k", "$", text)).startsWith("invalid JSON: ");
+  }
+
+  @Test
+  void editsKeepTheLimits() {
+    redis.call("json.set", "k", "$", SMALL);
+    String deep = "[".repeat(JsonParser.DEPTH_MAX) + "]".repeat(JsonParser.DEPTH_MAX);
+
+    assertThat(redis.call("json.set", "deep", "$", deep)).isEqualTo(RedisReply.OK);
+    assertThat(refusal("json.set", "k", "$", "[" + deep + "]")).contains("128 deep");
+    assertThat(refusal("json.set", "k", "$.a", deep)).contains("128 deep");
+    assertThat(refusal("json.numincrby", "k", "$.n", "1")).contains("overflow");
+    assertThat(refusal("json.nummultby", "k", "$..*", "10.0")).contains("not a finite number");
+    assertThat(refusal("json.get", "k", "$[?(@ =~ 'a')]")).contains("not supported");
+    assertThat(refusal("json.mset", "k", "$", "1", "absent", "$.a", "1")).contains("at the root");
+    assertThat(refusal("json.set", "k", "$.*", "\"" + "x".repeat(17 << 20) + "\""))
+        .contains("at most 33554431 bytes");
+  }
+
+  @Test
+  void theWorstPathsOnTheLargestDocumentEndAtALimit() {
+    String tower = "[".repeat(JsonParser.DEPTH_MAX - 1) + "]".repeat(JsonParser.DEPTH_MAX - 1);
+    int towers = JsonEdit.DOCUMENT_BYTES_MAX / (tower.length() + 1) - 1;
+    assertThat(redis.call("json.set", "k", "$", "[" + (tower + ",").repeat(towers) + "0]"))
+        .isEqualTo(RedisReply.OK);
+
+    assertThat(refusal("json.del", "k", "$..[?(@..x == $..y)]")).contains("work limit");
+    assertThat(refusal("json.get", "k", "$..*..*")).contains("more than 500000 values");
+  }
+
+  @Test
+  void damagedInputIsOnlyRefused() {
+    SplittableRandom random = new SplittableRandom(Seeds.chosen());
+    int completed = 0;
+    for (int round = 0; round < 10_000; round++) {
+      for (String sample : JsonFuzzTarget.SAMPLES) {
+        byte[] input = sample.getBytes(StandardCharsets.UTF_8);
+        for (int left = round % 4; left > 0; left--) {
+          input[random.nextInt(input.length)] = input[random.nextInt(input.length)];
+        }
+        completed += JsonFuzzTarget.completes(input) ? 1 : 0;
+      }
+    }
+    assertThat(completed).isBetween(7_500, 25_000);
+  }
+}

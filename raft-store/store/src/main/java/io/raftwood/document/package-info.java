@@ -1,0 +1,2 @@
+/** The stored form of JSON documents. It runs at apply, so it uses no library. */
+package io.raftwood.document;
