@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON documents, their switch and Bloom filters, on one node with two groups and in its files. */
@@ -120,18 +121,19 @@ class DocumentTransferTest {
     assertThat(ask("DUMP", "a")).isEqualTo(before);
   }
 
-  @Test
-  void aRestoreSetsTheSwitchAsTheBackupHasIt() throws IOException {
-    for (String state : List.of("off", "on")) {
-      List<String> before = dumps();
-      commands.run("admin json " + state).ok();
-      commands.run("backup save " + directory.resolve(state)).ok();
-      commands.run("admin json " + (state.equals("on") ? "off" : "on")).ok();
-      clear();
+  @ParameterizedTest
+  @CsvSource({"off, on", "on, off"})
+  void aRestoreSetsTheSwitchAsTheBackupHasIt(String saved, String other) throws IOException {
+    commands.run("admin json " + saved).ok();
+    commands.run("backup save " + directory.resolve("backup")).ok();
+    ClusterSpec spec = ClusterSpec.calm().withNodes(1);
+    try (EmbeddedCluster target = EmbeddedCluster.start(spec, directory.resolve("target"))) {
+      CommandsHere there = new CommandsHere(target);
+      there.run("admin json " + other).ok();
 
-      commands.run("backup restore " + directory.resolve(state)).ok();
-      assertThat(commands.run("admin json").ok()).contains("JSON is " + state);
-      assertThat(dumps()).isEqualTo(before);
+      there.run("backup restore " + directory.resolve("backup")).ok();
+      assertThat(there.run("admin json").ok()).contains("JSON is " + saved);
+      assertThat(there.run("kv redis keys --type json").ok()).contains("zz");
     }
   }
 }

@@ -4,7 +4,6 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.bench.torture.check.AppendCheck;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.workload.RedisConnection.Refusal;
-import io.raftwood.bench.torture.workload.Workload.Client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Deque;
