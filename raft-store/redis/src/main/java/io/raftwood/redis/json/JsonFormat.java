@@ -34,7 +34,10 @@ public record JsonFormat(Bytes indent, Bytes newline, Bytes space) {
         }
         case ']', '}' -> breakLine(out, --depth, root.steps).add(text, at, end);
         case ',' -> breakLine(out.add(','), depth, root.steps);
-        case ':' -> out.add(':').add(space);
+        case ':' -> {
+          root.steps.accept(space.length() / Long.BYTES);
+          out.add(':').add(space);
+        }
         default -> out.add(text, at, end);
       }
       at = end;
@@ -43,7 +46,8 @@ public record JsonFormat(Bytes indent, Bytes newline, Bytes space) {
   }
 
   private JsonOutput breakLine(JsonOutput out, int depth, LongConsumer steps) {
-    steps.accept((long) STEPS_PER_BYTE * depth);
+    long bytes = newline.length() + (long) depth * indent.length();
+    steps.accept((long) STEPS_PER_BYTE * depth + bytes / Long.BYTES);
     out.add(newline);
     for (int level = 0; level < depth; level++) {
       out.add(indent);

@@ -42,14 +42,23 @@ public final class JsonOrder {
         && switch (one.kind()) {
           case NULL -> true;
           case BOOLEAN -> one.isTrue() == other.isTrue();
-          case STRING ->
-              one.end() - one.start == other.end() - other.start && one.text().equals(other.text());
+          case STRING -> haveEqualTexts(one, other);
           case NUMBER ->
               (!byType || one.integer().isPresent() == other.integer().isPresent())
                   && compare(one, other).orElseThrow() == 0;
           case ARRAY -> haveEqualElements(one, other, byType);
           case OBJECT -> haveEqualMembers(one, other, byType);
         };
+  }
+
+  /** The text of a literal is not copied, and so not paid for by that. */
+  private static boolean haveEqualTexts(JsonValue one, JsonValue other) {
+    int length = one.end() - one.start;
+    if (length != other.end() - other.start) {
+      return false;
+    }
+    one.steps.accept(length / Long.BYTES);
+    return one.text().equals(other.text());
   }
 
   private static boolean haveEqualElements(JsonValue one, JsonValue other, boolean byType) {

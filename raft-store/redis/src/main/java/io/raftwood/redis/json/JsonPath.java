@@ -5,7 +5,9 @@ import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -100,7 +102,8 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
 
   /** One evaluation of a path, with those of its filters. */
   static final class Search {
-    final JsonValue root;
+    private final JsonValue root;
+    private final Map<Integer, List<JsonValue>> probedFromRoot = new HashMap<>();
     private int held;
 
     private Search(JsonValue root) {
@@ -140,6 +143,16 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
         throw RedisSyntaxException.of("the path matches more than " + MATCHES_MAX + " values");
       }
       return match;
+    }
+
+    /**
+     * A {@link #probe} that is the same for all children; it stands at {@code place} in the path.
+     */
+    List<JsonValue> probeRoot(int place, List<Segment> segments) {
+      if (!probedFromRoot.containsKey(place)) {
+        probedFromRoot.put(place, probe(segments, root));
+      }
+      return probedFromRoot.get(place);
     }
 
     /** The first two values that a path of a filter selects. */

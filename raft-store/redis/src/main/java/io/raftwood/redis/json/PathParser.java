@@ -227,8 +227,10 @@ final class PathParser {
   private Operand operand() {
     boolean fromRoot = takeNext("$");
     if (fromRoot || take("@")) {
+      int place = at;
       List<Segment> segments = segments();
-      return (child, search) -> search.probe(segments, fromRoot ? search.root : child);
+      return (child, search) ->
+          fromRoot ? search.probeRoot(place, segments) : search.probe(segments, child);
     }
     List<JsonValue> literal = List.of(sees("'") || sees("\"") ? string() : scalar());
     return (child, search) -> literal;

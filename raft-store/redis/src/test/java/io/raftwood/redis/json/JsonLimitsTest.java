@@ -2,12 +2,15 @@ package io.raftwood.redis.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.document.JsonParser;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.redis.RedisReply;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +76,43 @@ class JsonLimitsTest {
 
     assertThat(refusal("json.del", "k", "$..[?(@..x == $..y)]")).contains("work limit");
     assertThat(refusal("json.get", "k", "$..*..*")).contains("more than 500000 values");
+  }
+
+  @Test
+  void aFilterLooksForAPathFromTheRootOnce() {
+    redis.call("json.set", "k", "$", "{\"a\":[" + "1,".repeat(30_000) + "3],\"most\":2}");
+    redis.call("json.set", "other", "$", "{\"a\":[1,3],\"most\":0}");
+
+    assertThat(redis.call("json.mget", "k", "other", "$.a[?(@ > $.most)]"))
+        .isEqualTo(
+            new RedisReply.Array(
+                List.of(
+                    new RedisReply.Bulk(Bytes.utf8("[3]")),
+                    new RedisReply.Bulk(Bytes.utf8("[1,3]")))));
+  }
+
+  @Test
+  void whiteSpaceAndLiteralsArePaidForEachTime() {
+    long[] steps = {0};
+    Bytes wide = Bytes.utf8(" ".repeat(8000));
+    JsonValue root =
+        JsonValue.of(
+            Bytes.utf8("[" + "{\"a\":1},".repeat(99) + "{\"a\":1}]"), more -> steps[0] += more);
+    JsonPath path =
+        JsonPath.parse(Bytes.utf8("$[?('%1$s'=='%1$s')]".formatted(wide.toUtf8())), root.steps);
+
+    assertThat(
+            Stream.<Runnable>of(
+                () -> new JsonFormat(wide, Bytes.EMPTY, Bytes.EMPTY).format(root, length -> {}),
+                () -> new JsonFormat(Bytes.EMPTY, wide, Bytes.EMPTY).format(root, length -> {}),
+                () -> new JsonFormat(Bytes.EMPTY, Bytes.EMPTY, wide).format(root, length -> {}),
+                () -> path.select(root)))
+        .allSatisfy(
+            work -> {
+              steps[0] = 0;
+              work.run();
+              assertThat(steps[0]).isGreaterThan(100L * wide.length() / Long.BYTES);
+            });
   }
 
   @Test
