@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
@@ -122,7 +123,7 @@ final class RedisPrefetches {
             .object()
             .filter(found -> !found.type().isSequence());
     if (object.isEmpty() || object.get().size() > SMALL_OBJECT) {
-      return object.isPresent();
+      return object.filter(found -> found.type() != ObjectType.BLOOM).isPresent();
     }
     try (Elements elements = object.get().all()) {
       while (elements.next()) {

@@ -5,11 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeSink;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.ObjectSample;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.storage.StorageBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -66,7 +75,7 @@ class BloomFiltersTest {
   void itsBitsArePartOfTheFormat() {
     count(redis, "bf.madd", "in", BATCH);
     assertThat(((RedisReply.Bulk) redis.call("dump", "f")).value().hashCode())
-        .isEqualTo(-105477442);
+        .isEqualTo(-399057571);
   }
 
   @Test
@@ -87,6 +96,42 @@ class BloomFiltersTest {
         .isEqualTo("LOADING");
     ObjectSample.restore(target, RestoreRule.OVERWRITE, items);
     assertThat(target.call("dump", "f")).isEqualTo(redis.call("dump", "f"));
+  }
+
+  @Test
+  void theSameItemsInAnotherOrderAreAnotherFilter() {
+    InMemoryRedis reversed = ObjectSample.newStore();
+    for (int i = 0; i < BATCH; i++) {
+      redis.call("bf.insert", "f", "error", "1e-9", "items", "in" + i);
+      reversed.call("bf.insert", "f", "error", "1e-9", "items", "in" + (BATCH - 1 - i));
+    }
+    InMemoryRedis target = ObjectSample.newStore();
+    ObjectSample.restore(target, RestoreRule.IMPORT, ObjectSample.backup(reversed).subList(0, 9));
+    ObjectSample.restore(target, RestoreRule.IMPORT, ObjectSample.backup(redis));
+
+    assertThat(count(target, "bf.mexists", "in", BATCH)).isEqualTo(BATCH);
+  }
+
+  @Test
+  void theReplyEndsWithTheFirstItemThatDoesNotFit() {
+    redis.call("bf.reserve", "f", "1e-9", "1", "nonscaling");
+
+    assertThat(((RedisReply.Array) redis.call("bf.madd", "f", "a", "b", "c")).replies())
+        .containsExactly(YES, RedisReply.Error.of("non scaling filter is full"));
+  }
+
+  @Test
+  void aPrefetchDoesNotTakeItemsForElements() {
+    redis.call("bf.reserve", "f", "0.01", "1000000");
+    count(redis, "bf.madd", "in", BATCH);
+    List<Bytes> call = Stream.of("bf.madd", "f", "a", "b").map(Bytes::utf8).toList();
+    Invocation add = new Invocation(call, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
+    StorageBatch batch =
+        MeteredBatch.ofCommand(redis.tablet().newBatch(), WorkAccount.of(Long.MAX_VALUE));
+    ApplyContext scratch =
+        new ApplyContext(batch, 9, redis.clockMillis(), FeatureLevel.NEWEST, ChangeSink.NONE);
+
+    assertThat(new RedisMachine().prefetch(InvocationCodec.encode(add)).run(scratch)).hasSize(1);
   }
 
   @Test

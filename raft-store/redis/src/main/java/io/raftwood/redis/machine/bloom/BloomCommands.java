@@ -160,12 +160,13 @@ public final class BloomCommands {
                     "too many items for one command, nothing was added: send fewer"));
     List<RedisReply> replies = new ArrayList<>();
     for (Bytes item : items) {
-      replies.add(
-          switch (filter.add(item, limit)) {
-            case ADDED -> YES;
-            case KNOWN -> NO;
-            case FULL -> FULL;
-          });
+      BloomFilter.Outcome outcome = filter.add(item, limit);
+      if (outcome == BloomFilter.Outcome.FULL) {
+        // As in Redis. An error for each further item could exceed the size of a result.
+        replies.add(FULL);
+        break;
+      }
+      replies.add(outcome == BloomFilter.Outcome.ADDED ? YES : NO);
     }
     filter.writeTo(object, EventName.BF_ADD);
     return replies;

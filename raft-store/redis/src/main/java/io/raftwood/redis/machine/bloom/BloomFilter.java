@@ -153,7 +153,8 @@ final class BloomFilter {
       block.bits[byteOf(bit)] |= maskOf(bit);
     }
     items++;
-    digest += probe.stride;
+    // The order decides which layer an item is in.
+    digest = digest * GOLDEN_RATIO + probe.stride;
     return Outcome.ADDED;
   }
 
