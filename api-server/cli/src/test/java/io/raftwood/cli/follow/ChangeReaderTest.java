@@ -27,6 +27,7 @@ class ChangeReaderTest {
     "MSETEX 1 a 1 EXAT 1 NX, set a 1 pxat 35184372089832",
     "XACKDEL x g IDS 2 1 2-3 ACKED, xackdel x g acked 1-0 2-3",
     "XTRIM x MAXLEN = 2 LIMIT 5 KEEPREF, xtrim x MAXLEN = 2",
+    "JSON.SET a $.b 1 XX, json.set a $.b 1 XX",
     "HGETDEL h FIELDS 2 a b, hdel h a b",
     "HSETEX h FIELDS 1 x 1 PXAT 1, hsetex h FIELDS 1 x 1 PXAT 35184372088833",
     "HPEXPIREAT h 1 FIELDS 1 a GT, hpexpireat h 35184372088833 FIELDS 1 a GT"
@@ -43,7 +44,8 @@ class ChangeReaderTest {
     "0, MOVE n 16, only one of its databases",
     "0, SET  v, key",
     "0, RPUSH  v, key",
-    "0, JSON.SET a . 1, does not have this command",
+    "0, CF.ADD a 1, does not have this command",
+    "0, BF.ADD a 1, cannot read the Bloom filters",
     "0, XTRIM x MAXLEN 1 DELREF, unexpected option"
   })
   void noChangeIsSkipped(int database, String line, String why) {

@@ -423,6 +423,14 @@ class ConsoleIT extends ConsoleOnCluster {
   }
 
   @Test
+  @Order(15)
+  void aDocumentIsFormattedAndAFilterShowsItsFigures() throws IOException {
+    redis("SELECT 9\nJSON.SET doc $ [9007199254740993]\nBF.ADD seen x");
+    assertThat(textOfKey("db=9&key=doc")).isEqualTo("[\n  9007199254740993\n]");
+    assertThat(textOfKey("db=9&key=seen")).contains("Capacity: 100\n", "items inserted: 1\n");
+  }
+
+  @Test
   @Order(16)
   void theCommandBoxWritesOnlyWhenChangesAreAllowed() throws IOException {
     browser.open(address() + "/console#/command");

@@ -70,6 +70,11 @@ abstract class ConsoleOnCluster {
     browser.run("window.confirm = () => true; location.hash = '#/keys?" + query + "'");
   }
 
+  static String textOfKey(String query) {
+    openKey(query);
+    return browser.await("document.querySelector('textarea').value");
+  }
+
   /** The replies, with spaces for their line ends. */
   static String redis(String commands) throws IOException {
     return post("/redis", commands).replace("\r\n", " ").strip();

@@ -41,7 +41,7 @@ public final class DocumentsWorkload implements Workload {
   public void prepare(Endpoints endpoints) throws IOException {
     try (RedisSession session = endpoints.redisSession(name(), 98)) {
       for (int key = 0; key < KEYS; key++) {
-        String create = "JSON.SET " + document(key) + " $ {\"log\":[]} NX";
+        String create = "JSON.SET " + document(key) + " $ '{\"log\":[]}' NX";
         FinalReads.require(create, () -> !(session.ask(0, create) instanceof Refusal));
       }
     }

@@ -100,7 +100,10 @@ final class PathParser {
   private List<Segment> segments() {
     List<Segment> segments = new ArrayList<>();
     while (sees(".") || sees("[")) {
-      boolean descends = take(".") && take(".");
+      boolean descends = take("..");
+      if (!descends) {
+        take(".");
+      }
       segments.add(new Segment(descends, take("[") ? bracketed() : List.of(plain())));
     }
     return segments;

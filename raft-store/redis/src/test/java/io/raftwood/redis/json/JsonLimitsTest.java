@@ -118,15 +118,14 @@ class JsonLimitsTest {
   @Test
   void damagedInputIsOnlyRefused() {
     SplittableRandom random = new SplittableRandom(Seeds.chosen());
+    List<String> samples = JsonFuzzTarget.SAMPLES;
     int completed = 0;
-    for (int round = 0; round < 10_000; round++) {
-      for (String sample : JsonFuzzTarget.SAMPLES) {
-        byte[] input = sample.getBytes(StandardCharsets.UTF_8);
-        for (int left = round % 4; left > 0; left--) {
-          input[random.nextInt(input.length)] = input[random.nextInt(input.length)];
-        }
-        completed += JsonFuzzTarget.completes(input) ? 1 : 0;
+    for (int round = 0; round < 30_000; round++) {
+      byte[] input = samples.get(round % samples.size()).getBytes(StandardCharsets.UTF_8);
+      for (int left = round % 4; left > 0; left--) {
+        input[random.nextInt(input.length)] = input[random.nextInt(input.length)];
       }
+      completed += JsonFuzzTarget.completes(input) ? 1 : 0;
     }
     assertThat(completed).isBetween(7_500, 25_000);
   }

@@ -92,9 +92,8 @@ class ByteCountsTest {
   @MethodSource("io.raftwood.fixtures.ObjectSample#all")
   void countsEqualARecountAfterAnyHistory(ObjectSample sample) {
     List<Supplier<List<Bytes>>> kinds = callsOf(sample.type());
-    if (sample.type().level() == LEVEL) {
-      raise();
-    }
+    redis.apply(
+        new KernelCommand.RaiseLevel(Math.max(LEVEL - 1, sample.type().level())).toCommand());
     List<Measurement> late = List.of();
     List<Bytes> backup = List.of();
     for (int step = 0; step < STEPS; step++) {
