@@ -1,16 +1,14 @@
 package io.raftwood.redis.json;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.redis.json.JsonValue.Kind;
 import java.util.Iterator;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import net.jpountz.xxhash.XXHash64;
-import net.jpountz.xxhash.XXHashFactory;
 
 /** Compares values by what they mean, and not by how they are written. */
 public final class JsonOrder {
-  private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
 
   private JsonOrder() {}
@@ -90,18 +88,14 @@ public final class JsonOrder {
       return value.integer().orElseGet(() -> Double.doubleToLongBits(value.number() + 0.0));
     }
     if (!value.isContainer()) {
-      return hash(value.text(), 0);
+      return ObjectKeys.hash(value.text(), 0);
     }
     for (JsonValue child : value) {
       digest =
           value.kind() == Kind.OBJECT
-              ? digest + hash(child.quotedName(), digest(child))
-              : hash(Bytes.EMPTY, digest * GOLDEN_RATIO + digest(child));
+              ? digest + ObjectKeys.hash(child.quotedName(), digest(child))
+              : ObjectKeys.hash(Bytes.EMPTY, digest * GOLDEN_RATIO + digest(child));
     }
     return digest;
-  }
-
-  private static long hash(Bytes bytes, long seed) {
-    return HASH.hash(bytes.unsafeArray(), 0, bytes.length(), seed);
   }
 }

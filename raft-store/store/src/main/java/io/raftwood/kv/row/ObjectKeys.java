@@ -128,7 +128,12 @@ public final class ObjectKeys {
    * number suffices as a scan cursor, and a random number finds a random element.
    */
   public static long place(Bytes element) {
-    return HASH.hash(element.unsafeArray(), 0, element.length(), 0) >>> Short.SIZE;
+    return hash(element, 0) >>> Short.SIZE;
+  }
+
+  /** XXH64, which is the same on every machine. */
+  public static long hash(Bytes bytes, long seed) {
+    return HASH.hash(bytes.unsafeArray(), 0, bytes.length(), seed);
   }
 
   /** The key of an element's row. */

@@ -239,7 +239,7 @@ public final class ReplyWriter {
           }
         }
         case PAIRS -> ReplyWriter.this.array(inPairs ? parts.size() / 2 : parts.size());
-        case BY_PROTOCOL -> parts = List.of(parts.get(version < NEWEST_VERSION ? 0 : 1));
+        case BY_PROTOCOL -> parts = List.of(ownForm(parts));
       }
       for (int i = 0; i < parts.size(); i++) {
         if (inPairs && i % 2 == 0) {
@@ -248,6 +248,10 @@ public final class ReplyWriter {
         ReplyWriter.this.reply(parts.get(i));
       }
       return null;
+    }
+
+    private RedisReply ownForm(List<RedisReply> byProtocol) {
+      return byProtocol.get(version < NEWEST_VERSION ? 0 : 1);
     }
 
     @Override

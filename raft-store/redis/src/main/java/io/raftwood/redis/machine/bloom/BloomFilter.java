@@ -8,6 +8,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.BloomArchive;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.RefusedException;
@@ -16,15 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.jpountz.xxhash.XXHash64;
-import net.jpountz.xxhash.XXHashFactory;
 
 /**
  * A scalable Bloom filter within one command. It keeps the blocks that it changes until {@link
  * #writeTo}, so a command that exceeds a limit changes nothing. Its hashing is part of the format.
  */
 final class BloomFilter {
-  private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
   private static final int STEPS_PER_BIT = 8;
   static final int STEPS_PER_LAYER = 32;
@@ -55,8 +53,8 @@ final class BloomFilter {
   /** The two hashes from which all bits of an item follow. */
   private record Probe(long first, long stride) {
     static Probe of(Bytes item) {
-      long first = HASH.hash(item.unsafeArray(), 0, item.length(), 0);
-      return new Probe(first, HASH.hash(item.unsafeArray(), 0, item.length(), first));
+      long first = ObjectKeys.hash(item, 0);
+      return new Probe(first, ObjectKeys.hash(item, first));
     }
 
     /** Mixed once more, or the bits of two items would often lie on one line in a small layer. */
