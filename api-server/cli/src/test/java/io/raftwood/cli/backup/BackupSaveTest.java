@@ -267,6 +267,7 @@ class BackupSaveTest {
           views.stream().collect(Collectors.toMap(view -> view.get("group"), view -> revision));
       case "open" -> views;
       case "databases" -> Map.of("databases", List.of());
+      case "json" -> Map.of("on", false);
       case "begin" -> views.get(Integer.parseInt(query.replace("group=data-", "")));
       case "history" -> history();
       case "replay" -> replay(query.replaceFirst(".*group=", ""));

@@ -230,7 +230,7 @@ class ListsTest {
     for (ObjectType type : ObjectType.values()) {
       ObjectRead names = new ObjectRead.ListNames(SlotRange.ALL, Bytes.EMPTY, Optional.of(type), 1);
       assertThat(new RedisMachine().queryLevel(RedisReadCodec.encode(names)))
-          .isEqualTo(type.number() > 3 ? 6 : 4);
+          .isEqualTo(type.number() > 5 ? 9 : type.number() > 3 ? 6 : 4);
     }
   }
 
