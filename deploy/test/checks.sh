@@ -92,7 +92,8 @@ check_upgrade() {
   on n1 readlink /opt/raftwood/current
   if [[ -z $previous ]]; then
     [[ $(on_each 'journalctl -u raftwood -o cat') = *'action=admin/healing/pause '* ]] || fail "healing was not paused"
-    [[ $(call n1 /admin/healing) = '{"delayMillis":1800000,"remarks":[]}' ]] || fail "healing was not resumed"
+    [[ $(call n1 /admin/healing | tr -d '[:space:]') = '{"delayMillis":1800000,"remarks":[]}' ]] ||
+      fail "healing was not resumed"
   fi
   deployed=$other
   must_play rolling-upgrade
