@@ -1,6 +1,7 @@
 package io.raftwood.storage;
 
 import io.raftwood.concurrent.Daemons;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class DiskReads {
   /** A pause of the process counts for no more than this. */
   private static final long SAMPLE_NANOS_MAX = 50_000_000;
 
+  /** For so long at most the disk is taken for slow without a measurement. */
+  private static final long ASSUMPTION_NANOS = 60_000_000_000L;
+
   /** The estimates of latency and size follow about so many reads. */
   private static final int WINDOW = 256;
 
@@ -48,6 +52,11 @@ public final class DiskReads {
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final LongAdder inlineQueries = new LongAdder();
   private final AtomicLong meanNanos = new AtomicLong();
+
+  /** The part of the mean latency that no read has shown, and the time that it has left. */
+  private final AtomicLong assumedNanos = new AtomicLong();
+
+  private final AtomicLong assumptionLeftNanos = new AtomicLong();
   private final AtomicInteger largestBytes = new AtomicInteger(LANE_BYTES / 16);
 
   /** Work of one lane never waits behind that of another. */
@@ -166,14 +175,25 @@ public final class DiskReads {
     return threads > 0 ? limited(0, work) : work.get();
   }
 
-  /** Whether a miss is worth another thread. A store that has hardly missed yet assumes so. */
+  /** Whether a miss is worth another thread. A store that has just opened assumes so. */
   public boolean isSlow() {
-    return threads > 0 && meanNanos.get() > SLOW_NANOS;
+    return threads > 0 && meanNanos.get() + assumedNanos.get() > SLOW_NANOS;
   }
 
-  /** Takes the disk for slow until some hundred reads have shown otherwise. */
+  /**
+   * Takes the disk for slow until some hundred reads have shown otherwise, or time has {@linkplain
+   * #tick passed}.
+   */
   public void assumeSlow() {
-    meanNanos.set(10 * SLOW_NANOS);
+    assumptionLeftNanos.set(ASSUMPTION_NANOS);
+    assumedNanos.set(10 * SLOW_NANOS);
+  }
+
+  /** Lets the assumption lapse: a store that fits into its caches never reads enough to end it. */
+  public void tick(Duration elapsed) {
+    if (assumedNanos.get() > 0 && assumptionLeftNanos.addAndGet(-elapsed.toNanos()) <= 0) {
+      assumedNanos.set(0);
+    }
   }
 
   /** The most reads in flight in a lane. */
@@ -238,6 +258,7 @@ public final class DiskReads {
   public void noteReads(int reads, long nanos) {
     long each = Math.min(SAMPLE_NANOS_MAX, nanos / reads);
     meanNanos.updateAndGet(mean -> mean + (each - mean) / WINDOW);
+    assumedNanos.updateAndGet(assumed -> assumed - assumed / WINDOW);
     largestBytes.updateAndGet(bytes -> bytes - bytes / WINDOW);
     listeners.forEach(listener -> listener.read(reads, nanos));
     Account account = ACCOUNT.get();

@@ -98,6 +98,8 @@ public final class StallGuard implements AutoCloseable {
     if (waited.compareTo(SLOW) >= 0) {
       // No more I/O threads may be lost to reads.
       reads.assumeSlow();
+    } else {
+      reads.tick(elapsed);
     }
     long slowLinksBefore = slowLinks;
     slowLinks = peers.slowLinks().getAsLong();

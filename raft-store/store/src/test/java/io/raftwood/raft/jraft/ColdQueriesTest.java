@@ -51,6 +51,18 @@ class ColdQueriesTest {
   }
 
   @Test
+  void aStoreThatReadsNothingStopsAssumingASlowDiskButKeepsWhatItMeasured() {
+    disk.tick(Duration.ofSeconds(59));
+    assertThat(disk.isSlow()).isTrue();
+    disk.tick(Duration.ofSeconds(1));
+    assertThat(disk.isSlow()).isFalse();
+
+    observe(30, 1_000_000);
+    disk.tick(Duration.ofHours(1));
+    assertThat(disk.isSlow()).isTrue();
+  }
+
+  @Test
   void aLargeResultWaitsForMemoryAndKeepsItUntilTheCallerHasIt() throws InterruptedException {
     WorkingMemory.Grant other = memory.grant(WorkingMemory.Purpose.APPLY);
     other.growToSlot().join();
