@@ -1,5 +1,6 @@
 package io.raftwood.change;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
@@ -120,5 +121,24 @@ final class ChangeBuffer {
 
   int length() {
     return length;
+  }
+
+  void reportKeysTo(KeyListener listener) {
+    if (tooMany() || !omitted().isEmpty()) {
+      listener.missed();
+      return;
+    }
+    ByteBuffer changes = buffer();
+    for (int at = 0; at < length(); at += ChangeLayout.length(changes, at)) {
+      if (ChangeLayout.kind(changes, at) != ChangeKind.OBJECT) {
+        continue;
+      }
+      Bytes key = ChangeLayout.name(changes, at);
+      if (key.isEmpty()) {
+        listener.missed(); // a flush
+      } else {
+        listener.changed(ChangeLayout.table(changes, at).at(0), key);
+      }
+    }
   }
 }

@@ -43,6 +43,7 @@ public final class ChangeRing {
   private final Map<Object, Hold> holds = new ConcurrentHashMap<>();
   private volatile ChangePosition end = ChangePosition.FIRST;
   private volatile Runnable listener = () -> {};
+  private volatile KeyListener keys = KeyListener.NONE;
   private volatile long askedNanos = System.nanoTime() - AWAITED_NANOS;
   private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
 
@@ -116,6 +117,17 @@ public final class ChangeRing {
   /** Sets the task that the writing thread runs after new changes. It must be short. */
   public void onChange(Runnable task) {
     listener = task;
+  }
+
+  /**
+   * Tells {@code next} of the key events that are {@linkplain #addEvents added} from now on,
+   * instead of the listener so far. A new one has {@linkplain KeyListener#missed missed} the rest.
+   */
+  public void reportKeysTo(KeyListener next) {
+    if (!next.equals(keys)) {
+      keys = next;
+      next.missed();
+    }
   }
 
   private void changed() {
@@ -206,6 +218,10 @@ public final class ChangeRing {
   /** Adds the events of the commands up to {@code revision}. */
   public void addEvents(PendingChanges changes, long revision) {
     add(changes.eventBuffer(), revision);
+    KeyListener told = keys;
+    if (!told.equals(KeyListener.NONE)) {
+      changes.eventBuffer().reportKeysTo(told);
+    }
   }
 
   private void add(ChangeBuffer changes, long revision) {

@@ -16,4 +16,9 @@ public interface PeerTransport {
    */
   CompletableFuture<Bytes> call(
       NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout);
+
+  /** The shortest recent round trip to the node at {@code address}; 0 if it is unknown. */
+  default long distanceNanos(NodeAddress address) {
+    return 0;
+  }
 }

@@ -3,14 +3,17 @@ package io.raftwood.raft;
 /**
  * Bounds of a group's proposal queue.
  *
- * @param entriesInFlightMax log entries proposed and not yet applied, 1..16. More than 2 makes the
- *     entries smaller and the node slower; 1 leaves the disk idle while an entry travels
- * @param fullEntryCommands while an entry is in flight, another one is sent only once this many
- *     commands wait (or a quarter of the bytes that fill one); 1 = at once. Every entry costs the
- *     same log sync, messages and wake-ups on all replicas, however little it carries
+ * @param entriesInFlightMax log entries proposed and not yet applied, 1..16. Unless their time is
+ *     mostly distance, more than 2 make the entries smaller and the node slower, and are not used
+ * @param fullEntryCommands so many commands fill an entry, which then need not wait for the one in
+ *     flight; 1 = none waits. Every entry costs the same log sync, messages and wake-ups on all
+ *     replicas, however little it carries
  * @param commandsMax commands waiting or in flight in one group; beyond it proposals are refused
  */
 public record ProposalSettings(int entriesInFlightMax, int fullEntryCommands, int commandsMax) {
+  /** The highest {@link #entriesInFlightMax}. */
+  public static final int ENTRIES_IN_FLIGHT_MAX = 16;
+
   /** Most commands in one entry. */
   public static final int COMMANDS_PER_ENTRY_MAX = 512;
 
@@ -21,9 +24,10 @@ public record ProposalSettings(int entriesInFlightMax, int fullEntryCommands, in
   public static final ProposalSettings DEFAULT = new ProposalSettings(2, 1, 65_536);
 
   public ProposalSettings {
-    if (entriesInFlightMax < 1 || entriesInFlightMax > 16) {
+    if (entriesInFlightMax < 1 || entriesInFlightMax > ENTRIES_IN_FLIGHT_MAX) {
       throw new IllegalArgumentException(
-          "entries in flight must be within 1..16, not " + entriesInFlightMax);
+          "entries in flight must be within 1..%d, not %d"
+              .formatted(ENTRIES_IN_FLIGHT_MAX, entriesInFlightMax));
     }
     if (fullEntryCommands < 1 || fullEntryCommands > COMMANDS_PER_ENTRY_MAX) {
       throw new IllegalArgumentException(

@@ -1,5 +1,6 @@
 package io.raftwood.raft;
 
+import io.raftwood.change.KeyListener;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * This node's replica of one group: the port through which commands enter the log and queries reach
@@ -58,6 +60,25 @@ public interface RaftGroup {
    * has begun to apply the command by then.
    */
   CompletableFuture<Committed> propose(Command command, Deadline deadline, Duration grace);
+
+  /**
+   * Holds the next entry back for a moment, until the result is ended: the commands that are
+   * proposed meanwhile keep their order, and are to share it.
+   */
+  default Gather gather() {
+    return new Gather(() -> false, () -> {});
+  }
+
+  /**
+   * See {@link #gather}.
+   *
+   * @param hasCommand whether one has been proposed since it began
+   * @param end to be run once, on any thread
+   */
+  record Gather(BooleanSupplier hasCommand, Runnable end) {}
+
+  /** See {@link io.raftwood.change.ChangeRing#reportKeysTo}. */
+  default void reportKeysTo(KeyListener listener) {}
 
   /**
    * Evaluates a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease

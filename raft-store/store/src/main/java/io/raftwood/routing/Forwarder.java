@@ -34,14 +34,15 @@ import java.util.function.LongSupplier;
 /**
  * Forwards requests to leaders, in batches. A message costs more than the request in it, so while
  * two messages to a group are in flight, further requests queue and are then sent together. A lone
- * request is sent at once.
+ * request is sent at once, and messages to a distant leader {@linkplain BatchDelay#overlaps
+ * overlap}.
  *
  * <p>Never batched: commands with a client's idempotency key, which may be retried; slow queries;
  * large commands. Writes that the leader finds too expensive for one turn are sent again singly.
  * Thread-safe; never blocks.
  */
 final class Forwarder {
-  /** Per lane; matches the proposal queue's limit on entries in flight. */
+  /** Per lane, as the proposal queue has entries in flight between near nodes. */
   private static final int MESSAGES_IN_FLIGHT = 2;
 
   /** A node that is silent this long may be down, so requests stop queueing for its reply. */
@@ -163,13 +164,16 @@ final class Forwarder {
   private final class Lane {
     private final Destination destination;
     private final Queue<Asked> waiting = new ArrayDeque<>();
-    private final BatchDelay delay = BatchDelay.ofReturning(nanoTime, alarm);
+    private final BatchDelay delay;
     private int inFlight;
     private long lastSentNanos;
     private boolean watchesSilence;
 
     Lane(Destination destination) {
       this.destination = destination;
+      delay =
+          BatchDelay.ofReturning(
+              nanoTime, alarm, () -> transport.distanceNanos(destination.address()));
     }
 
     void add(Asked asked) {
@@ -226,11 +230,18 @@ final class Forwarder {
       }
     }
 
-    private List<Asked> take(long now) {
+    private boolean isDue(long now) {
+      if (delay.overlaps()) {
+        return waiting.size() >= BundleCodec.QUERIES_MAX
+            || delay.complete(waiting.size(), this::sendDelayed);
+      }
       int most = delay.returning() ? 1 : MESSAGES_IN_FLIGHT;
-      if (waiting.isEmpty()
-          || (inFlight >= most && now - lastSentNanos < SILENCE_NANOS)
-          || !delay.complete(waiting.size(), this::sendDelayed)) {
+      return (inFlight < most || now - lastSentNanos >= SILENCE_NANOS)
+          && delay.complete(waiting.size(), this::sendDelayed);
+    }
+
+    private List<Asked> take(long now) {
+      if (waiting.isEmpty() || !isDue(now)) {
         return List.of();
       }
       List<Asked> next = new ArrayList<>();

@@ -134,7 +134,8 @@ final class RoutedBundle implements Bundle {
   private boolean couldOvertake(String group, Optional<Object> kind) {
     return kind.isPresent()
         && kinds.entrySet().stream()
-            .anyMatch(other -> !other.getKey().equals(group) && !other.getValue().equals(kind));
+            .filter(other -> !other.getKey().equals(group) || group.equals(UNKNOWN))
+            .anyMatch(other -> !other.getValue().equals(kind));
   }
 
   private void gatherCommand(Asked<Command> asked) {

@@ -6,6 +6,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.TotalDecoder;
+import io.raftwood.level.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -217,6 +218,34 @@ class ChangeRingTest {
             bytes -> new EncodedChanges(bytes).decode(), MalformedBytesException.class);
     decoder.survivesDamage(encoded.encoded(), new SplittableRandom(1), 1000);
     decoder.refuses(encoded.encoded().slice(0, 60));
+  }
+
+  @Test
+  void aListenerHearsOfEachKeyThatHasAnEventUntilItIsReplaced() {
+    List<String> heard = new ArrayList<>();
+    KeyListener listener =
+        new KeyListener() {
+          @Override
+          public void changed(int database, Bytes key) {
+            heard.add(database + ":" + key.toUtf8());
+          }
+
+          @Override
+          public void missed() {
+            heard.add("any");
+          }
+        };
+    pending.atLevel(FeatureLevel.NEWEST);
+    pending.begin(1, 7);
+    pending.event(3, EventName.DEL, KeyEvent.STRING, Bytes.utf8("k"));
+    pending.event(3, EventName.DEL, KeyEvent.STRING, Bytes.EMPTY);
+
+    for (KeyListener next : List.of(listener, listener, KeyListener.NONE)) {
+      ring.reportKeysTo(next);
+      ring.addEvents(pending, 1);
+    }
+
+    assertThat(heard).containsExactly("any", "3:k", "any", "3:k", "any");
   }
 
   private void put(int count, int valueBytes) {

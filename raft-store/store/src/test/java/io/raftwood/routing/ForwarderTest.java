@@ -44,8 +44,14 @@ class ForwarderTest {
           replies.add(new CompletableFuture<>());
           return replies.get(replies.size() - 1);
         }
+
+        @Override
+        public long distanceNanos(NodeAddress address) {
+          return distance;
+        }
       };
   private long now;
+  private long distance;
   private int level = FeatureLevel.NEWEST;
   private final List<Runnable> alarms = new ArrayList<>();
   private final Forwarder forwarder =
@@ -79,6 +85,18 @@ class ForwarderTest {
     for (int i = 1; i < 4; i++) {
       assertThat(asked.get(i).join().result()).isEqualTo(Bytes.utf8("result " + i));
     }
+  }
+
+  @Test
+  void messagesToADistantLeaderDoNotWaitForReplies() {
+    distance = 8_000_000;
+    for (int message = 1; message <= 5; message++) {
+      write("one", Optional.empty());
+      assertThat(sent).hasSize(message);
+      now += distance / 8;
+    }
+    writes(3);
+    assertThat(sent).as("within a gap they are batched").hasSize(6);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
 import io.raftwood.memory.MemoryPlan;
+import io.raftwood.raft.ProposalSettings;
 import java.time.Duration;
 
 /** Settings of Raft replication. */
@@ -82,10 +83,10 @@ public record RaftConfig(SettingValues values) {
   public static final Setting<Integer> IN_FLIGHT_ENTRIES =
       SECTION.add(
           "raft.in-flight-entries",
-          SettingTypes.integer(1, 16),
-          "2",
-          "Maximum number of a group's log entries in flight. Commands that wait meanwhile are"
-              + " batched into the next entry.");
+          SettingTypes.integer(1, ProposalSettings.ENTRIES_IN_FLIGHT_MAX),
+          "16",
+          "Maximum number of a group's log entries in flight; more than 2 are used only between"
+              + " distant nodes. Commands that wait meanwhile are batched into the next entry.");
 
   public int inFlightEntries() {
     return values.get(IN_FLIGHT_ENTRIES);

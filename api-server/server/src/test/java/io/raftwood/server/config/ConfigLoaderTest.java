@@ -76,7 +76,7 @@ class ConfigLoaderTest {
     assertThat(config.raft().electionTimeout()).isEqualTo(Duration.ofSeconds(2));
     assertThat(config.raft().snapshotInterval()).isEqualTo(Duration.ofMinutes(5));
     assertThat(config.raft().snapshotLogMargin()).isEqualTo(10_000);
-    assertThat(config.raft().inFlightEntries()).isEqualTo(2);
+    assertThat(config.raft().inFlightEntries()).isEqualTo(16);
     assertThat(config.raft().queueCommandsMax()).isEqualTo(16_384);
     assertThat(config.raft().queueBytesMax()).isEqualTo(104_857_600L);
     assertThat(config.raft().preferLeader()).isTrue();

@@ -28,8 +28,8 @@ final class AppendPacer {
   /** So many appends make a stream. */
   static final int STREAM_APPENDS = 32;
 
-  /** The interval in round trips, and the most appends in one message. */
-  static final int BATCH = NodeOptionsFactory.INFLIGHT_APPENDS;
+  /** The interval in round trips, and the most appends in one message. Held ones are in flight. */
+  static final int BATCH = NodeOptionsFactory.INFLIGHT_APPENDS / 2;
 
   /** Beyond this, the bytes cost more than the message and its sync. */
   static final int BYTES_MAX = 64 << 10;

@@ -6,6 +6,7 @@ import com.alipay.remoting.rpc.exception.InvokeTimeoutException;
 import io.netty.util.concurrent.BlockingOperationException;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.peer.Distance;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -45,6 +46,7 @@ public final class BoltTransport implements PeerTransport {
   private final ExecutorService dialer =
       Daemons.pool("peer-dial", DIAL_THREADS, new ArrayBlockingQueue<>(DIAL_QUEUE));
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, Distance> distances = new ConcurrentHashMap<>();
 
   /** Calls to {@code self} are served by {@code services} without the network. */
   public BoltTransport(NodeAddress self, PeerServices services, Optional<PeerTls> tls) {
@@ -74,6 +76,12 @@ public final class BoltTransport implements PeerTransport {
       return services.serve(kind.tag(), request).thenApply(BoltTransport::unwrap);
     }
     return send(address, kind, request, timeout);
+  }
+
+  @Override
+  public long distanceNanos(NodeAddress address) {
+    Distance known = distances.get(address);
+    return known == null ? 0 : known.nanos(System.nanoTime());
   }
 
   /** As {@link #call}, but over the network even to this node itself. */
@@ -131,6 +139,7 @@ public final class BoltTransport implements PeerTransport {
     final PeerMessageKind kind;
     final PeerFrame.Request request;
     final Deadline deadline;
+    final long begunNanos = System.nanoTime();
     final CompletableFuture<Bytes> reply = new CompletableFuture<>();
 
     PendingRequest(NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
@@ -185,6 +194,9 @@ public final class BoltTransport implements PeerTransport {
       } else if (response.failed()) {
         failedThere(response.status(), Bytes.wrap(response.content()).toUtf8());
       } else {
+        distances
+            .computeIfAbsent(address, any -> new Distance())
+            .sample(begunNanos, System.nanoTime());
         reply.complete(Bytes.wrap(response.content()));
       }
     }

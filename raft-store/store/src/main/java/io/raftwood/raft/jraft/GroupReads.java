@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.rocksdb.RocksDBException;
@@ -45,8 +46,16 @@ final class GroupReads {
   private final Durations readIndexTimes = new Durations();
   private final AtomicBoolean renewing = new AtomicBoolean();
 
-  /** The leader's clock as it came with the last read index. */
-  private volatile long toldMillis = QueryClock.UNKNOWN;
+  private final AtomicReference<Told> told =
+      new AtomicReference<>(new Told(System.nanoTime(), QueryClock.UNKNOWN));
+
+  /** The leader's clock as it came with the read index that began at {@code startNanos}. */
+  private record Told(long startNanos, long millis) {
+    /** Read indexes overlap, and a read must not get a clock from before its own. */
+    Told orLater(Told other) {
+      return other.startNanos - startNanos >= 0 ? other : this;
+    }
+  }
 
   /** {@code queue} makes the queue for the read indexes of a source. */
   GroupReads(
@@ -101,7 +110,11 @@ final class GroupReads {
                 role.leaderTerm() >= 0
                     ? current(query, ReadConsistency.LINEARIZABLE, deadline, executor)
                     : reply(
-                        query, ReadConsistency.LINEARIZABLE, () -> toldMillis, deadline, executor),
+                        query,
+                        ReadConsistency.LINEARIZABLE,
+                        () -> told.get().millis(),
+                        deadline,
+                        executor),
             executor);
   }
 
@@ -193,8 +206,8 @@ final class GroupReads {
    * that no lease read may be without it. None can before it was told that the entry is committed.
    */
   private boolean hasAppliedWhatFollowersMay() {
-    long told = node.toldCommitted();
-    return state.applied().index() >= told || node.getLastAppliedLogIndex() >= told;
+    long committed = node.toldCommitted();
+    return state.applied().index() >= committed || node.getLastAppliedLogIndex() >= committed;
   }
 
   private void renewLease(long term) {
@@ -214,7 +227,7 @@ final class GroupReads {
     CompletableFuture<Void> done = new CompletableFuture<>();
     long term = role.leaderTerm();
     long startNanos = System.nanoTime();
-    node.forgetToldClock();
+    LongSupplier clock = node.nextToldClock();
     ReadIndexClosure closure =
         new ReadIndexClosure(-1) {
           @Override
@@ -228,7 +241,7 @@ final class GroupReads {
             if (term >= 0 && role.leaderTerm() == term) {
               lease.granted(term, startNanos);
             }
-            toldMillis = node.toldClock();
+            told.accumulateAndGet(new Told(startNanos, clock.getAsLong()), Told::orLater);
             done.complete(null);
           }
         };

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.Task;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.KeyListener;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -101,6 +102,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
     BatchDelay.Alarm alarm = runtime.alarm();
+    GroupDistance distance = new GroupDistance(runtime.transport());
     proposals =
         new ProposalQueue(
             spec.group(),
@@ -109,7 +111,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             state.memory(),
             clock,
             this::append,
-            BatchDelay.ofAll(System::nanoTime, alarm));
+            BatchDelay.ofAll(System::nanoTime, alarm, distance));
     WallClocks walls =
         new WallClocks(
             runtime.transport(),
@@ -124,7 +126,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     var hooks = new JRaftNodeHandle.Hooks(proposals::largeEntryWritten, contained);
     handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease, hooks);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
-    BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
+    BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm, distance);
     reads =
         new GroupReads(
             spec,
@@ -148,7 +150,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     ticking =
         runtime
             .ticker()
-            .scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            .scheduleWithFixedDelay(
+                () -> tick(distance), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private ReplicaSnapshots startSnapshots(JRaftRuntime runtime, JRaftGroupSettings settings) {
@@ -232,6 +235,16 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return proposals.submit(command, deadline, grace, costs.estimate(command));
   }
 
+  @Override
+  public Gather gather() {
+    return proposals.gather();
+  }
+
+  @Override
+  public void reportKeysTo(KeyListener listener) {
+    spec.events().reportKeysTo(listener);
+  }
+
   private void append(Bytes entry, EntrySink.Outcome outcome) {
     long term = role.leaderTerm();
     if (term < 0) {
@@ -284,11 +297,12 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     }
   }
 
-  private void tick() {
+  private void tick(GroupDistance distance) {
     try {
       if (node().givesWay()) {
         proposals.failWaiting(notLeader());
       }
+      distance.update(node());
       proposals.tick();
       reads.tick();
       role.time().tick();
@@ -373,10 +387,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return hashes;
   }
 
-  /**
-   * Runs {@code task} on the apply thread after entries became visible; it must be short. One task
-   * at most: a later one replaces it.
-   */
+  /** Runs {@code task} on the apply thread after entries became visible; it must be short. */
   public void onApplied(Runnable task) {
     role.onApplied(task);
   }

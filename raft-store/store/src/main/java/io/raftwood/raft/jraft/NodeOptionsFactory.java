@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.log.ChecksummedVote;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
@@ -30,8 +31,8 @@ final class NodeOptionsFactory {
   private static final long LOG_BYTES_IN_MEMORY = 64L << 20;
   private static final int READ_INDEX_LAG_MAX = 10_000;
 
-  /** Each append may hold half a mebibyte, or one large entry, until a slow follower replies. */
-  static final int INFLIGHT_APPENDS = 8;
+  /** One for each entry in flight; {@link AppendLimits} bounds their bytes. */
+  static final int INFLIGHT_APPENDS = ProposalSettings.ENTRIES_IN_FLIGHT_MAX;
 
   /**
    * A copy takes as long as the group's size and the rate make it, so it has no time limit. Each

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -70,6 +71,11 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     if (notices.isPresent() && client.suspendPacing()) {
       announce(commitIndex());
     }
+  }
+
+  /** See {@link AppendPacer#suspend}. */
+  void suspendPacing() {
+    client.suspendPacing();
   }
 
   /** Tells {@code retention} of the snapshots that this node offers, and of what follows them. */
@@ -126,12 +132,9 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return clock.leaderMillis();
   }
 
-  long toldClock() {
-    return client.toldClock();
-  }
-
-  void forgetToldClock() {
-    client.forgetToldClock();
+  /** See {@link ReplicationClient#nextToldClock}. */
+  LongSupplier nextToldClock() {
+    return client.nextToldClock();
   }
 
   /** The configuration of now or of a moment ago; to be read only. Never waits. */

@@ -5,8 +5,10 @@ import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.queue.ClusterClock;
 import io.raftwood.raft.time.TimeKeeper;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,7 @@ final class ReplicaRole {
   private volatile long leaderTerm = -1;
   private volatile long term;
   private volatile boolean faulted;
-  private volatile Runnable onApplied = () -> {};
+  private final List<Runnable> onApplied = new CopyOnWriteArrayList<>();
   private volatile CompletableFuture<Void> leadershipEnd = CompletableFuture.completedFuture(null);
 
   ReplicaRole(ReplicaSpec spec, ReplicaState state, ClusterClock clock, TimeKeeper time) {
@@ -67,7 +69,7 @@ final class ReplicaRole {
   }
 
   void onApplied(Runnable task) {
-    onApplied = task;
+    onApplied.add(task);
   }
 
   Role role(ReplicaNode node) {
@@ -96,7 +98,7 @@ final class ReplicaRole {
   void applied(long bytes) {
     bytesSinceSnapshot.addAndGet(bytes);
     clock.observe(state.applied().clockMillis());
-    onApplied.run();
+    onApplied.forEach(Runnable::run);
   }
 
   /** This replica leads in {@code newTerm}, and all entries of earlier terms are applied. */

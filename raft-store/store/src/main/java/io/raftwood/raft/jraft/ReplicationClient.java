@@ -37,6 +37,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -153,16 +154,13 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /**
-   * The leader's clock as it came with a read index that was asked for since {@link
-   * #forgetToldClock}; else {@link QueryClock#UNKNOWN}.
+   * The leader's clock as it comes with a read index that is asked for from now until the next
+   * call; else {@link QueryClock#UNKNOWN}. Replies to earlier requests count for nothing.
    */
-  long toldClock() {
-    return toldClock.get();
-  }
-
-  /** Responses to earlier requests count for nothing, however late they come. */
-  void forgetToldClock() {
-    toldClock = new AtomicLong(QueryClock.UNKNOWN);
+  LongSupplier nextToldClock() {
+    AtomicLong next = new AtomicLong(QueryClock.UNKNOWN);
+    toldClock = next;
+    return next::get;
   }
 
   /** Whether {@code follower} has a snapshot to install, and has not replied yet. */

@@ -1,7 +1,6 @@
 package io.raftwood.raft.queue;
 
 import java.time.Duration;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,7 +11,9 @@ import java.util.function.LongSupplier;
  *
  * <p>Clients count as closed-loop if hardly any request arrives while a batch is in flight.
  * Otherwise waiting for all only costs time, and is retried with exponential backoff. A lone client
- * never waits. Thread-safe.
+ * never waits, and neither do clients who pause between their requests ({@link DelayCredit}).
+ *
+ * <p>Between distant nodes, batches wait for no clients, but {@link Overlap}. Thread-safe.
  */
 public final class BatchDelay {
   private static final long NANOS_MAX = Duration.ofMillis(20).toNanos();
@@ -28,9 +29,11 @@ public final class BatchDelay {
   private static final int REST_MAX = 256;
 
   private final LongSupplier nanoClock;
-  private final Alarm alarm;
+  private final DelayAlarm alarm;
   private final boolean waitsForStrangers;
   private final long nanosMax;
+  private final Overlap overlap;
+  private final DelayCredit credit = new DelayCredit();
 
   private int trust = TRUST_AT_FIRST;
   private int nextRest = REST_MIN;
@@ -43,17 +46,6 @@ public final class BatchDelay {
   private long untilNanos;
   private boolean waiting;
 
-  /** Whether the next batch is being delayed. */
-  private boolean heldBack;
-
-  /** The expected maximum delay of the next batch; 0 if none or unknown. */
-  private long nextWaitNanos;
-
-  /** Whether an alarm is set, and when it rings. */
-  private boolean alarmed;
-
-  private long ringsAtNanos;
-
   /** Wakes the queue when the time is up. */
   @FunctionalInterface
   public interface Alarm {
@@ -62,34 +54,47 @@ public final class BatchDelay {
   }
 
   private BatchDelay(
-      LongSupplier nanoClock, Alarm alarm, boolean waitsForStrangers, long nanosMax) {
+      LongSupplier nanoClock,
+      Alarm alarm,
+      boolean waitsForStrangers,
+      long nanosMax,
+      LongSupplier distanceNanos) {
     this.nanoClock = nanoClock;
-    this.alarm = alarm;
+    this.alarm = new DelayAlarm(nanoClock, alarm);
     this.waitsForStrangers = waitsForStrangers;
     this.nanosMax = nanosMax;
+    overlap = new Overlap(distanceNanos, nanoClock.getAsLong());
   }
 
   /**
    * A delay that waits only for closed-loop clients.
    *
    * @param nanoClock as {@link System#nanoTime}
+   * @param distanceNanos the network's round-trip time for a batch
    */
-  public static BatchDelay ofReturning(LongSupplier nanoClock, Alarm alarm) {
-    return new BatchDelay(nanoClock, alarm, false, NANOS_MAX);
+  public static BatchDelay ofReturning(
+      LongSupplier nanoClock, Alarm alarm, LongSupplier distanceNanos) {
+    return new BatchDelay(nanoClock, alarm, false, NANOS_MAX, distanceNanos);
   }
 
-  /**
-   * A delay that also waits, more briefly, for other clients: for very expensive batches.
-   *
-   * @param nanoClock as {@link System#nanoTime}
-   */
-  public static BatchDelay ofAll(LongSupplier nanoClock, Alarm alarm) {
-    return new BatchDelay(nanoClock, alarm, true, NANOS_MAX);
+  /** A delay that also waits, more briefly, for other clients: for very expensive batches. */
+  public static BatchDelay ofAll(LongSupplier nanoClock, Alarm alarm, LongSupplier distanceNanos) {
+    return new BatchDelay(nanoClock, alarm, true, NANOS_MAX, distanceNanos);
   }
 
   /** Never waits. */
   public static BatchDelay none() {
-    return new BatchDelay(() -> 0, (nanos, task) -> {}, false, 0);
+    return new BatchDelay(() -> 0, (nanos, task) -> {}, false, 0, () -> 0);
+  }
+
+  /** The network's round-trip time for a batch. */
+  long distanceNanos() {
+    return overlap.distanceNanos();
+  }
+
+  /** Whether a batch need not wait for those in flight, but only until it is {@link #complete}. */
+  public boolean overlaps() {
+    return overlap.isOn();
   }
 
   /** The clock by which a batch's round trip is measured. */
@@ -111,6 +116,7 @@ public final class BatchDelay {
     int there = waitsForStrangers ? recentPeak(replied + waits) : replied + waits;
     long now = now();
     long journey = now - sentNanos;
+    overlap.replied(journey);
     if (returning()) {
       expected = there;
       untilNanos = now + Math.min(nanosMax, 2 * journey + there * NANOS_PER_REQUEST);
@@ -118,7 +124,7 @@ public final class BatchDelay {
       expected = waitsForStrangers ? there - there / 8 : 0;
       untilNanos = now + Math.min(nanosMax, journey);
     }
-    nextWaitNanos = waiting ? untilNanos - now : 0;
+    alarm.expect(waiting ? untilNanos - now : 0);
     waiting = false;
   }
 
@@ -152,52 +158,31 @@ public final class BatchDelay {
    * is called when it should.
    */
   public synchronized boolean complete(int requests, Runnable retry) {
-    heldBack = false;
-    if (requests >= expected) {
-      return true;
+    alarm.release();
+    if (overlaps()) {
+      return isSpaced(retry);
     }
-    long left = untilNanos - now();
-    if (left <= 0) {
-      if (waiting && returning()) {
+    if (requests < expected) {
+      boolean inTime = untilNanos - now() > 0;
+      if (inTime && (waiting || credit.allows(requests))) {
+        waiting = true;
+        return !alarm.holdUntil(untilNanos, retry);
+      }
+      if ((inTime || waiting) && returning()) {
         learn(-TRUST_LOST);
       }
       expected = 0;
-      return true;
     }
-    waiting = true;
-    // An earlier alarm, set for a batch that left in time, will do: it causes a retry.
-    heldBack = (alarmed && ringsAtNanos - untilNanos <= 0) || setAlarm(untilNanos, left, retry);
-    return !heldBack;
-  }
-
-  private boolean setAlarm(long atNanos, long nanos, Runnable retry) {
-    try {
-      alarm.ring(
-          nanos,
-          () -> {
-            rung(atNanos, retry);
-            retry.run();
-          });
-    } catch (RejectedExecutionException e) {
-      return false; // the node stops, nobody would wake the queue
-    }
-    alarmed = true;
-    ringsAtNanos = atNanos;
+    credit.leaves(requests);
     return true;
   }
 
-  /**
-   * Setting an alarm wakes the timer thread. That is awake now, so it sets the next alarm itself
-   * while batches keep being delayed.
-   */
-  private synchronized void rung(long atNanos, Runnable retry) {
-    if (atNanos != ringsAtNanos) {
-      return; // an earlier one was set in its place
+  private boolean isSpaced(Runnable retry) {
+    long now = now();
+    if (overlap.gapEndsNanos() - now > 0 && alarm.holdUntil(overlap.gapEndsNanos(), retry)) {
+      return false;
     }
-    alarmed = false;
-    if (!heldBack && nextWaitNanos > 0) {
-      setAlarm(now() + nextWaitNanos, nextWaitNanos, retry);
-      nextWaitNanos = 0;
-    }
+    overlap.leaves(now);
+    return true;
   }
 }

@@ -19,9 +19,9 @@ import java.util.function.ToLongFunction;
  * all fit into one turn. In a backlog, entries of the oldest alternate with entries of the
  * cheapest: nobody starves, and a cheap command waits for at most two expensive ones.
  *
- * <p>Commands of {@link io.raftwood.raft.Command#ORDERED_KIND} never pass each other. Anyone else
- * who needs an order waits for a reply or sends a bundle. Thread-safe, but one thread at a time
- * packs.
+ * <p>Commands of {@link io.raftwood.raft.Command#ORDERED_KIND} and gathered ones never pass each
+ * other. Anyone else who needs an order waits for a reply or sends a bundle. Thread-safe, but one
+ * thread at a time packs.
  */
 final class FairQueue {
   /** An entry is filled up to this expected time of apply. Its fixed costs are small beside it. */
@@ -31,6 +31,11 @@ final class FairQueue {
   private static final int SHARE = 4;
 
   final Queue<Proposal> waiting = new ConcurrentLinkedQueue<>();
+
+  /** Of the waiting commands that nobody has claimed. */
+  final AtomicLong waitingBytes = new AtomicLong();
+
+  final Gathering gathering = new Gathering();
 
   /** Present while turns are suspended for a purge. */
   volatile Optional<Reservation> reservation = Optional.empty();
@@ -104,12 +109,12 @@ final class FairQueue {
     List<Weighed> passing = new ArrayList<>();
     long lastOrdered = 0;
     for (Proposal proposal : waiting) {
-      long weight = Math.max(weight(proposal, costs), proposal.cost.ordered ? lastOrdered : 0);
+      long weight = Math.max(weight(proposal, costs), proposal.ordered ? lastOrdered : 0);
       boolean passes = proposal.mayOvertake() && weight < below && weight != first;
       if (passes) {
         passing.add(new Weighed(proposal, weight));
       }
-      if (proposal.cost.ordered) {
+      if (proposal.ordered) {
         lastOrdered = passes ? weight : Long.MAX_VALUE;
       }
     }

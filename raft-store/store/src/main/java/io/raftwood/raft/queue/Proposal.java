@@ -16,6 +16,10 @@ final class Proposal {
   final Deadline deadline;
   final Duration grace;
   final CommandCosts.Estimate cost;
+
+  /** Whether it never passes another such command. */
+  final boolean ordered;
+
   private final long bytes;
   private final int slotEpoch;
   private final boolean alone;
@@ -27,7 +31,13 @@ final class Proposal {
   final CompletableFuture<Committed> future = new CompletableFuture<>();
   private final AtomicBoolean claimed = new AtomicBoolean();
 
-  Proposal(Command command, Deadline deadline, Duration grace, CommandCosts.Estimate cost) {
+  Proposal(
+      Command command,
+      Deadline deadline,
+      Duration grace,
+      CommandCosts.Estimate cost,
+      boolean gathered) {
+    ordered = gathered || cost.ordered;
     this.cost = cost;
     this.command = command;
     this.deadline = deadline;

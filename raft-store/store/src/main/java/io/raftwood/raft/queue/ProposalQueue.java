@@ -35,7 +35,8 @@ import java.util.function.Supplier;
  * ProposalSettings#COMMANDS_PER_ENTRY_MAX}, {@link #BYTES_PER_ENTRY} or {@link
  * FairQueue#TURN_NANOS}; a larger command goes alone. A lone command goes at once; under load
  * entries grow by themselves, and every fixed cost (log sync, message, wake-up) is paid once per
- * entry. In a backlog, commands take turns ({@link FairQueue}).
+ * entry. In a backlog, commands take turns ({@link FairQueue}). Between distant nodes, entries
+ * {@linkplain BatchDelay#overlaps overlap}.
  *
  * <p>Thread-safe, never blocks. A thread that submits a command or completes an entry also packs
  * and sends, unless another does.
@@ -43,6 +44,9 @@ import java.util.function.Supplier;
 public final class ProposalQueue {
   /** An entry is not filled beyond this many payload bytes. */
   public static final int BYTES_PER_ENTRY = ProposalSettings.ENTRY_BYTES;
+
+  /** One entry is synced while the other travels. */
+  private static final int NEAR_ENTRIES_IN_FLIGHT = 2;
 
   private final String group;
   private final ProposalSettings settings;
@@ -87,7 +91,7 @@ public final class ProposalQueue {
   /** Proposes a command whose deadline is extended by {@code grace} once it is being applied. */
   public CompletableFuture<Committed> submit(
       Command command, Deadline deadline, Duration grace, CommandCosts.Estimate cost) {
-    Proposal pending = new Proposal(command, deadline, grace, cost);
+    Proposal pending = new Proposal(command, deadline, grace, cost, turns.gathering.isOpen());
     if (commands.incrementAndGet() > settings.commandsMax()) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
@@ -98,6 +102,8 @@ public final class ProposalQueue {
       return CompletableFuture.failedFuture(
           new OverloadedException("the node's proposal byte budget is exhausted"));
     }
+    turns.gathering.count();
+    turns.waitingBytes.addAndGet(pending.bytes());
     turns.waiting.add(pending);
     Optional<Reservation> reservation = turns.reservation;
     if (reservation.isPresent()) {
@@ -155,6 +161,11 @@ public final class ProposalQueue {
     pump();
   }
 
+  /** See {@link RaftGroup#gather}. */
+  public RaftGroup.Gather gather() {
+    return turns.gathering.begin(this::pump);
+  }
+
   /** Until {@link #release}, sends only {@code purge}, which is submitted next. */
   void reserve(Command purge, boolean withCheap) {
     turns.reservation = Optional.of(new Reservation(purge, withCheap));
@@ -184,6 +195,9 @@ public final class ProposalQueue {
     for (Batch flying : inFlightBatches) {
       flying.expire();
     }
+    if (turns.gathering.isOpen()) {
+      pump();
+    }
   }
 
   /**
@@ -193,7 +207,7 @@ public final class ProposalQueue {
   private void refuse(Predicate<Proposal> which, Supplier<ReplicationException> failure) {
     List<Proposal> refused = new ArrayList<>();
     turns.waiting.removeIf(
-        pending -> which.test(pending) && pending.claim() && refused.add(pending));
+        pending -> which.test(pending) && claim(pending) && refused.add(pending));
     if (refused.isEmpty()) {
       return;
     }
@@ -217,9 +231,7 @@ public final class ProposalQueue {
   }
 
   private void sendAll() {
-    while (pauses.get() == 0
-        && !large.awaitsMemory()
-        && inFlight.get() < settings.entriesInFlightMax()) {
+    while (pauses.get() == 0 && !large.awaitsMemory() && inFlight.get() < entriesInFlightMax()) {
       Optional<Reservation> reservation = turns.reservation;
       if (!(reservation.isPresent()
           ? launch(pack(reservation.get().waiting()), true)
@@ -233,11 +245,25 @@ public final class ProposalQueue {
     }
   }
 
+  private int entriesInFlightMax() {
+    int most = settings.entriesInFlightMax();
+    return delay.overlaps() && isApplyKeepingUp() ? most : Math.min(most, NEAR_ENTRIES_IN_FLIGHT);
+  }
+
+  /** Whether a command that is sent now would wait for less than a turn once it is committed. */
+  private boolean isApplyKeepingUp() {
+    long nanos = 0;
+    for (Batch flying : inFlightBatches) {
+      nanos += flying.expectedNanos;
+    }
+    return nanos < delay.distanceNanos() + FairQueue.TURN_NANOS;
+  }
+
   /** Returns whether another entry may follow now. */
   private boolean sendTurn() {
     Proposal oldest = turns.waiting.peek();
     boolean idle = inFlight.get() == 0;
-    if (oldest == null || !worthAnEntry(oldest, idle)) {
+    if (turns.gathering.holds(delay::now) || oldest == null || !worthAnEntry(oldest, idle)) {
       return false;
     }
     boolean held = large.waits(oldest.bytes());
@@ -288,10 +314,10 @@ public final class ProposalQueue {
   }
 
   /**
-   * Whether to send an entry now. With none in flight, yes, after the batch delay. Otherwise only
-   * if the queued commands fill an entry: they would go into the next one anyway. An expensive
-   * command follows no entry in flight: nothing could go between them, and apply might hold back
-   * that entry's replies until both are done.
+   * Whether to send an entry now. With none in flight, or if entries overlap, yes, after the batch
+   * delay. Otherwise only if the queued commands fill an entry: they would go into the next one
+   * anyway. An expensive command follows no entry in flight: nothing could go between them, and
+   * apply might hold back that entry's replies until both are done.
    */
   private boolean worthAnEntry(Proposal oldest, boolean idle) {
     if (oldest.cost.nanos() >= FairQueue.TURN_NANOS) {
@@ -300,7 +326,8 @@ public final class ProposalQueue {
     int wait = commands.get() - inFlightCommands.get();
     return wait >= settings.fullEntryCommands()
         || oldest.bytes() >= BYTES_PER_ENTRY / 4
-        || (idle && delay.complete(wait, this::pump));
+        || turns.waitingBytes.get() >= BYTES_PER_ENTRY
+        || ((idle || delay.overlaps()) && delay.complete(wait, this::pump));
   }
 
   private List<Proposal> pack(Iterable<Proposal> candidates) {
@@ -330,7 +357,7 @@ public final class ProposalQueue {
   /** Takes a command out of the queue; false if it is refused, here or by another thread. */
   private boolean take(Proposal next) {
     turns.waiting.remove(next);
-    if (!next.claim()) {
+    if (!claim(next)) {
       return false;
     }
     if (large.lasts(next)) {
@@ -340,6 +367,14 @@ public final class ProposalQueue {
     next.future.completeExceptionally(
         next.deadline.passed() ? tooLate() : new OverloadedException(tooSlow()));
     return false;
+  }
+
+  private boolean claim(Proposal pending) {
+    boolean claimed = pending.claim();
+    if (claimed) {
+      turns.waitingBytes.addAndGet(-pending.bytes());
+    }
+    return claimed;
   }
 
   private String tooSlow() {
@@ -361,11 +396,13 @@ public final class ProposalQueue {
     private final boolean overtakes;
     private final AtomicBoolean finished = new AtomicBoolean();
     private final long sentNanos = delay.now();
+    private final long expectedNanos;
     private volatile boolean applying;
 
     Batch(List<Proposal> batch, boolean overtakes) {
       this.overtakes = overtakes;
       this.batch = batch;
+      expectedNanos = batch.stream().mapToLong(pending -> pending.cost.nanos()).sum();
     }
 
     /** A large command is alone. */

@@ -8,19 +8,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * One read index in flight per group, shared by all reads queued before it began. A read may use
- * only a read index that started after the read arrived; those that arrive meanwhile wait for the
- * next one. Thread-safe, never blocks.
+ * The read indexes of a group, each shared by all reads queued before it began: a read may use only
+ * one that started after it arrived. One is in flight at a time, unless they {@linkplain
+ * BatchDelay#overlaps overlap}. Thread-safe, never blocks.
  */
 public final class ReadIndexQueue {
+  private static final int ROUNDS_MAX = 2 * Overlap.BATCHES_PER_ROUND_TRIP;
+
   private final String group;
   private final LongSupplier nanoClock;
   private final Source source;
   private final long lostAfterNanos;
   private final BatchDelay delay;
 
+  private final List<Round> rounds = new ArrayList<>();
   private List<Waiter> waiting = new ArrayList<>();
-  private Round round;
   private String leader = "";
   private boolean closed;
 
@@ -72,20 +74,18 @@ public final class ReadIndexQueue {
       closed = true;
       left = waiting;
       waiting = new ArrayList<>();
-      if (round != null) {
-        left.addAll(round.waiters);
-        round = null;
-      }
+      rounds.forEach(round -> left.addAll(round.waiters));
+      rounds.clear();
     }
     fail(left, "stopped");
   }
 
-  /** Begins the round in flight anew if the leader has changed: a dead one never replies. */
+  /** Begins the rounds in flight anew if the leader has changed: a dead one never replies. */
   public void follow(String present) {
     synchronized (this) {
-      if (round != null && !leader.isEmpty() && !leader.equals(present)) {
-        waiting.addAll(0, round.waiters);
-        round = null;
+      if (!leader.isEmpty() && !leader.equals(present)) {
+        waiting.addAll(0, rounds.stream().flatMap(round -> round.waiters.stream()).toList());
+        rounds.clear();
       }
       leader = present;
     }
@@ -97,12 +97,12 @@ public final class ReadIndexQueue {
     List<Waiter> late = new ArrayList<>();
     Round started;
     synchronized (this) {
-      if (round != null && nanoClock.getAsLong() - round.startNanos > lostAfterNanos) {
-        late.addAll(round.waiters);
-        round = null;
+      while (!rounds.isEmpty()
+          && nanoClock.getAsLong() - rounds.get(0).startNanos > lostAfterNanos) {
+        late.addAll(rounds.remove(0).waiters);
       }
       waiting.removeIf(waiter -> waiter.deadline.passed() && late.add(waiter));
-      if (round != null) {
+      for (Round round : rounds) {
         round.waiters.removeIf(waiter -> waiter.deadline.passed() && late.add(waiter));
       }
       started = nextRound();
@@ -113,10 +113,12 @@ public final class ReadIndexQueue {
 
   /** The next round if one may start now, else {@code null}; called with the lock held. */
   private Round nextRound() {
-    if (round != null || waiting.isEmpty() || !delay.complete(waiting.size(), this::startDelayed)) {
+    boolean mayStart = rounds.isEmpty() || rounds.size() < ROUNDS_MAX && delay.overlaps();
+    if (!mayStart || waiting.isEmpty() || !delay.complete(waiting.size(), this::startDelayed)) {
       return null;
     }
-    round = new Round(nanoClock.getAsLong(), waiting);
+    Round round = new Round(nanoClock.getAsLong(), waiting);
+    rounds.add(round);
     waiting = new ArrayList<>();
     return round;
   }
@@ -144,10 +146,9 @@ public final class ReadIndexQueue {
   private void finished(Round finished, Throwable failure) {
     Round started;
     synchronized (this) {
-      if (round != finished) {
+      if (!rounds.remove(finished)) {
         return;
       }
-      round = null;
       delay.replied(finished.startNanos, finished.waiters.size(), waiting.size());
       started = nextRound();
     }

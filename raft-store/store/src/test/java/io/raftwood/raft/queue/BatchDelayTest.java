@@ -15,14 +15,15 @@ class BatchDelayTest {
 
   private final List<Long> alarms = new ArrayList<>();
   private long now = 1;
+  private long distance;
   private final Deque<Runnable> ringing = new ArrayDeque<>();
   private final BatchDelay.Alarm alarm =
       (nanos, task) -> {
         alarms.add(nanos);
         ringing.add(task);
       };
-  private final BatchDelay returning = BatchDelay.ofReturning(() -> now, alarm);
-  private final BatchDelay all = BatchDelay.ofAll(() -> now, alarm);
+  private final BatchDelay returning = BatchDelay.ofReturning(() -> now, alarm, () -> distance);
+  private final BatchDelay all = BatchDelay.ofAll(() -> now, alarm, () -> distance);
 
   @Test
   void theFirstShipmentAndALoneClientsLeaveAtOnce() {
@@ -158,6 +159,36 @@ class BatchDelayTest {
   }
 
   @Test
+  void afterDelaysThatBringNobodyOnlyProbesAreDelayedUntilOneDoes() {
+    int delayed = 0;
+    for (int i = 0; i < 2 + 3 * DelayCredit.PROBE_EVERY; i++) {
+      replied(all, 2, 0);
+      delayed += complete(all, 1) ? 0 : 1;
+      now += 10 * JOURNEY;
+      complete(all, 1);
+    }
+    assertThat(delayed).isEqualTo(2 + 3);
+
+    delayed = 0;
+    for (int i = 0; i < 2 * DelayCredit.PROBE_EVERY; i++) {
+      replied(all, 2, 0);
+      delayed += complete(all, 1) ? 0 : 1;
+      complete(all, 2);
+    }
+    assertThat(delayed).isEqualTo(1 + DelayCredit.PROBE_EVERY);
+  }
+
+  @Test
+  void batchesOverlapWhileTheirTimeIsMostlyDistance() {
+    distance = Overlap.DISTANT_NANOS - 1;
+    assertThat(all.overlaps()).isFalse();
+    distance = Overlap.DISTANT_NANOS;
+    assertThat(all.overlaps()).isTrue();
+    all.replied(now - 5 * distance, 1, 0);
+    assertThat(all.overlaps()).isFalse();
+  }
+
+  @Test
   void noneNeverWaits() {
     BatchDelay none = BatchDelay.none();
     none.replied(0, 100, 0);
@@ -171,7 +202,8 @@ class BatchDelayTest {
             () -> now,
             (nanos, task) -> {
               throw new RejectedExecutionException();
-            });
+            },
+            () -> 0);
     replied(stopping, 8, 0);
     assertThat(complete(stopping, 1)).isTrue();
   }

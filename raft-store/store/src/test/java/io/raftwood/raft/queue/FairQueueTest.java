@@ -48,7 +48,7 @@ class FairQueueTest {
           WorkingMemory.UNBOUNDED,
           new ClusterClock(() -> 0, () -> 1_000),
           sink,
-          BatchDelay.ofAll(() -> now, (nanos, task) -> alarms.add(task)));
+          BatchDelay.ofAll(() -> now, (nanos, task) -> alarms.add(task), () -> 0));
 
   @ParameterizedTest(name = "{0} kinds")
   @ValueSource(ints = {1, 3, 24})

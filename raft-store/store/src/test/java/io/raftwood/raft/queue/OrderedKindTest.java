@@ -47,7 +47,8 @@ class OrderedKindTest {
   private Proposal queue(Command... parts) {
     Command bundle = BundleCodec.ofCommands(List.of(parts));
     Proposal proposal =
-        new Proposal(bundle, Deadline.after(Duration.ZERO), Duration.ZERO, costs.estimate(bundle));
+        new Proposal(
+            bundle, Deadline.after(Duration.ZERO), Duration.ZERO, costs.estimate(bundle), false);
     turns.waiting.add(proposal);
     return proposal;
   }

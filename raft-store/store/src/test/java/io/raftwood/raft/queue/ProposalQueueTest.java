@@ -79,7 +79,7 @@ class ProposalQueueTest {
   void anEntryWaitsForThoseWhoWereJustAnswered() {
     AtomicLong now = new AtomicLong(1);
     List<Runnable> alarms = new ArrayList<>();
-    BatchDelay delay = BatchDelay.ofAll(now::get, (nanos, task) -> alarms.add(task));
+    BatchDelay delay = BatchDelay.ofAll(now::get, (nanos, task) -> alarms.add(task), () -> 0);
     ProposalQueue delayed = queue(new ProposalSettings(2, 100, 100), sink, delay);
     IntStream.range(0, 5).forEach(i -> delayed.submit(command("c" + i), LATER));
     now.addAndGet(2_000_000);

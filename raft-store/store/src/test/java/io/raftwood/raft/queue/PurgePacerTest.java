@@ -46,7 +46,7 @@ class PurgePacerTest {
           WorkingMemory.UNBOUNDED,
           new ClusterClock(() -> 0, () -> 1_000),
           sink,
-          BatchDelay.ofAll(() -> now, (nanos, task) -> alarms.add(task)));
+          BatchDelay.ofAll(() -> now, (nanos, task) -> alarms.add(task), () -> 0));
 
   @ParameterizedTest(name = "{0} items a write, {1} ns each")
   @CsvSource({"1, 10000", "100, 10000", "1000, 0", "10000, 10000"})

@@ -216,7 +216,7 @@ class ReadIndexQueueTest {
             clock::get,
             LOST_AFTER,
             this::start,
-            BatchDelay.ofReturning(clock::get, (nanos, task) -> alarms.add(task)));
+            BatchDelay.ofReturning(clock::get, (nanos, task) -> alarms.add(task), () -> 0));
     for (int i = 0; i < 4; i++) {
       delayed.join(LATER);
     }
@@ -231,6 +231,32 @@ class ReadIndexQueueTest {
     clock.addAndGet(5_000_000);
     alarms.get(alarms.size() - 1).run();
     assertThat(rounds).as("the time is up").hasSize(3);
+  }
+
+  @Test
+  void distantReadIndexesOverlapAndEachServesOnlyTheReadsBeforeIt() {
+    List<Runnable> alarms = new ArrayList<>();
+    BatchDelay delay =
+        BatchDelay.ofReturning(clock::get, (nanos, task) -> alarms.add(task), () -> 8_000_000);
+    ReadIndexQueue distant =
+        new ReadIndexQueue("data-0", clock::get, LOST_AFTER, this::start, delay);
+    CompletableFuture<Void> first = distant.join(LATER);
+    List<CompletableFuture<Void>> next = List.of(distant.join(LATER), distant.join(LATER));
+    assertThat(rounds).hasSize(1);
+
+    clock.addAndGet(1_000_000);
+    alarms.get(0).run();
+    assertThat(rounds).hasSize(2);
+    rounds.get(0).complete(null);
+    assertThat(first).isCompleted();
+    assertThat(next).noneMatch(CompletableFuture::isDone);
+
+    clock.addAndGet(1_000_000);
+    CompletableFuture<Void> last = distant.join(LATER);
+    assertThat(rounds).hasSize(3);
+    distant.close();
+    next.forEach(ReadIndexQueueTest::assertUnavailable);
+    assertUnavailable(last);
   }
 
   private CompletableFuture<Void> start() {
