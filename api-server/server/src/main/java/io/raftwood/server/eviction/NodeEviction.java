@@ -40,6 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class NodeEviction implements EvictionHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeEviction.class);
   private static final long ROUND_MILLIS = 100;
+
+  /**
+   * Without limits, the meta group's commands start rounds. A limit can also come by a snapshot.
+   */
+  private static final long IDLE_MILLIS = 10_000;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Long, since keys are chosen again after it, and both commands may then be applied. */
@@ -55,6 +61,8 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
   private final AtomicReference<CompletableFuture<Void>> nextRound =
       new AtomicReference<>(new CompletableFuture<>());
   private volatile boolean closed;
+  private volatile boolean idle;
+  private boolean followsMeta;
   private boolean failing;
 
   /** To be made before {@code runtime} starts. */
@@ -68,6 +76,9 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
         PeerMessageKind.DATABASE_USAGE,
         report -> {
           evictor.receive(report);
+          if (idle) {
+            hurry();
+          }
           return CompletableFuture.completedFuture(Bytes.EMPTY);
         });
   }
@@ -88,7 +99,7 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
           try {
             while (!closed) {
               round(memory);
-              if (hurried.tryAcquire(ROUND_MILLIS, TimeUnit.MILLISECONDS)) {
+              if (hurried.tryAcquire(idle ? IDLE_MILLIS : ROUND_MILLIS, TimeUnit.MILLISECONDS)) {
                 hurried.drainPermits();
               }
             }
@@ -103,7 +114,9 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
   private void round(ByteBudget memory) {
     CompletableFuture<Void> awaited = nextRound.getAndSet(new CompletableFuture<>());
     try {
-      evictor.round(System.nanoTime(), memory);
+      idle = false;
+      followMeta();
+      idle = !evictor.round(System.nanoTime(), memory) && followsMeta;
       failing = false;
     } catch (RuntimeException e) {
       evictor.release();
@@ -117,6 +130,14 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
       }
     }
     awaited.complete(null);
+  }
+
+  private void followMeta() {
+    Optional<JRaftGroup> meta = replicas.replica(ClusterMap.META_GROUP);
+    if (!followsMeta && meta.isPresent()) {
+      meta.get().onApplied(this::hurry);
+      followsMeta = true;
+    }
   }
 
   /** Completes when this node's gate has the limits of now, or that takes too long. */
@@ -204,5 +225,6 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    hurry();
   }
 }

@@ -72,11 +72,15 @@ public final class Evictor {
     }
   }
 
-  /** Runs a round at the time {@code nanos}. Eviction takes its heap from {@code memory}. */
-  public void round(long nanos, ByteBudget memory) {
+  /**
+   * Runs a round at the time {@code nanos}. Eviction takes its heap from {@code memory}.
+   *
+   * @return whether any database has a limit
+   */
+  public boolean round(long nanos, ByteBudget memory) {
     List<DatabaseLimit> limits = host.limits(ReadConsistency.LOCAL).join();
-    List<EvictionHost.Group> groups =
-        limits.stream().anyMatch(DatabaseLimit::isSet) ? host.groups() : List.of();
+    boolean limited = limits.stream().anyMatch(DatabaseLimit::isSet);
+    List<EvictionHost.Group> groups = limited ? host.groups() : List.of();
     allocate(limits.stream().anyMatch(DatabaseLimit::evicts), memory);
     tick(reads.isPresent() ? groups : List.of(), nanos);
     Map<DatabaseShard.Id, EvictionHost.Replica> led = led(limits, groups);
@@ -107,6 +111,7 @@ public final class Evictor {
     if (!after.isEmpty()) {
       host.broadcast(after);
     }
+    return limited;
   }
 
   /** Lets tablets close: for the thread of the rounds, after one that failed and after the last. */
