@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Blocking calls through all nodes of a cluster with two groups. */
 @Tag("cluster")
@@ -30,6 +32,8 @@ class BlockingCallsTest {
 
   /** The keys {@code a} to {@code z} are all in this one. */
   private static final String GROUP = "data-0";
+
+  private static final int JOBS = 30;
 
   private static final List<Integer> PORTS = new ArrayList<>();
   private static Cluster cluster;
@@ -157,6 +161,62 @@ class BlockingCallsTest {
     }
     producer.ask("XGROUP", "DESTROY", "x", "g");
     assertThat(second.reply()).startsWith("-NOGROUP ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "4 | BRPOP j 0                                       | LPUSH j #",
+        "5 | BLMOVE j k RIGHT LEFT 0                         | MULTI;SADD l j;LPUSH j #;EXEC",
+        "6 | BLPOP j 0                                       | SADD l j;RPUSH j #",
+        "7 | BZPOPMIN j 0                                    | ZADD j 1 #",
+        "8 | XREADGROUP GROUP g c COUNT 9 BLOCK 0 STREAMS s > | XADD s * f #",
+      })
+  void aPushAndThePopThatItWakesShareALogEntry(int database, String pop, String push)
+      throws IOException {
+    int leader = cluster.awaitLeader(GROUP);
+    RespClient producer = connect(leader);
+    producer.ask("SELECT", "" + database);
+    producer.ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    List<RespClient> workers = new ArrayList<>();
+    while (workers.size() < JOBS) {
+      workers.add(block(leader, database, pop));
+    }
+    long before = lastIndex();
+
+    for (int job = 0; job < JOBS; job++) {
+      pipeline(producer, push.replace("#", "job" + job));
+      assertThat(workers.get(job).reply()).contains("job" + job + "\r\n");
+    }
+
+    // Receipts may add a few, and so does a kind of command whose cost is not known yet.
+    assertThat(lastIndex() - before).isLessThan(JOBS * 3 / 2);
+  }
+
+  @Test
+  void pipelinedTransactionsShareALogEntryWithinAGroup() throws IOException {
+    RespClient client = connect((cluster.awaitLeader(GROUP) + 1) % 3);
+    long before = lastIndex();
+
+    List<String> replies = pipeline(client, "MULTI;INCR c;EXEC;".repeat(JOBS));
+
+    assertThat(replies).endsWith("+OK\r\n", "+QUEUED\r\n", "*1\r\n:" + JOBS + "\r\n");
+    assertThat(lastIndex() - before).isLessThan(JOBS / 2);
+    before = lastIndex();
+    replies = pipeline(client, "MULTI;INCR c;EXEC;MULTI;INCR zz;EXEC;".repeat(JOBS));
+    assertThat(replies).endsWith("*1\r\n:" + JOBS + "\r\n");
+    assertThat(lastIndex() - before).as("groups keep the order").isGreaterThanOrEqualTo(JOBS);
+  }
+
+  private static List<String> pipeline(RespClient client, String calls) throws IOException {
+    String[] each = calls.split(";", 0);
+    client.send(String.join("\r\n", each) + "\r\n");
+    List<String> replies = new ArrayList<>();
+    while (replies.size() < each.length) {
+      replies.add(client.reply());
+    }
+    return replies;
   }
 
   private static long lastIndex() throws IOException {

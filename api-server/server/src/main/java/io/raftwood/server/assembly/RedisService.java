@@ -1,16 +1,11 @@
 package io.raftwood.server.assembly;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.change.ChangeKind;
-import io.raftwood.change.ChangePosition;
-import io.raftwood.change.Event;
-import io.raftwood.change.KeyEvent;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.MemoryPlan;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.RetryKeys;
 import io.raftwood.redis.blocking.Blocking;
@@ -34,11 +29,7 @@ import io.raftwood.server.redis.store.RedisBackend;
 import io.raftwood.server.replica.LeaderReads;
 import io.raftwood.server.route.DataGroupClient;
 import io.raftwood.server.route.DirectoryLocator;
-import io.raftwood.watch.EventFeed;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** A Redis endpoint and what is behind it: store, blocking calls, pub/sub and tracking. */
@@ -103,8 +94,7 @@ public final class RedisService {
         host.router(),
         groups,
         host.transport(),
-        host.board()::silence,
-        this::follow);
+        host.board()::silence);
   }
 
   private RedisBackend backend(RedisConfig config, LimitGate limits) {
@@ -130,33 +120,5 @@ public final class RedisService {
   private Invalidator invalidator(ByteBudget memory) {
     TrackingTable table = new TrackingTable(MemoryPlan.TRACKED_KEYS.bytes(), memory);
     return new Invalidator(table, host.events(), groups, host.router(), Invalidator.Timing.DEFAULT);
-  }
-
-  private Runnable follow(BlockingHost.Listener listener) {
-    EventFeed.Following following =
-        host.events()
-            .follow(
-                Set.of(ChangeKind.OBJECT),
-                new EventFeed.Listener() {
-                  @Override
-                  public void accept(String group, List<Event> changes, ChangePosition next) {
-                    List<DatabaseKey> keys = new ArrayList<>(changes.size());
-                    for (Event change : changes) {
-                      if (change instanceof KeyEvent event && event.isFlushMarker()) {
-                        listener.missed();
-                      } else if (change instanceof KeyEvent event) {
-                        keys.add(new DatabaseKey(event.database(), event.key()));
-                      }
-                    }
-                    listener.changed(group, keys);
-                  }
-
-                  @Override
-                  public void lost(String group) {
-                    listener.missed();
-                  }
-                });
-    var unused = following.begun().thenRun(listener::missed);
-    return following::close;
   }
 }

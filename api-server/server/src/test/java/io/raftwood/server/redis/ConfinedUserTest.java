@@ -91,6 +91,15 @@ class ConfinedUserTest {
   }
 
   @Test
+  void pipelinedTransactionsAreCheckedEachForItself() throws Exception {
+    String allowed = "MULTI\nINCR k\nEXEC";
+    assertThat(run(allowed, allowed)).contains(NO + 0).doesNotContain(":1");
+    assertThat(run("SELECT 1", allowed, allowed, "MULTI\nINCR k\nMOVE k 3\nEXEC", allowed))
+        .contains(NO + 3, "-EXECABORT")
+        .endsWith("*1 :3");
+  }
+
+  @Test
   void aLoginKeepsNothingOfTheFormerUsersDatabase() throws Exception {
     assertThat(run("AUTH root p", "SELECT 3", "WATCH k", "AUTH shop p", "GET k", "MULTI", "EXEC"))
         .endsWith(NO + "3 +OK " + NO + 3);

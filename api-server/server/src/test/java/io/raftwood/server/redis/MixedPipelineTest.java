@@ -16,6 +16,7 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.server.http.TestServer;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,6 +109,13 @@ class MixedPipelineTest {
             "TYPE #",
             "EXPIRE # 9",
             "TTL #",
+            "MULTI\r\nINCR #\r\nGET #\r\nEXEC\r\nMULTI\r\nRPUSH # e\r\nEXEC",
+            "MULTI\r\nDEL #\r\nBLPOP # 0\r\nEXEC",
+            "MULTI\r\nSET # 2\r\nSELECT 1\r\nEXEC",
+            "MULTI\r\nSET # 3\r\nGET\r\nEXEC",
+            "MULTI\r\nSET # 4\r\nDISCARD",
+            "MULTI\r\nGET #\r\nEXEC",
+            "WATCH #",
             "SELECT 1",
             "SELECT 0",
             "GET",
@@ -124,12 +133,41 @@ class MixedPipelineTest {
     StringBuilder oneByOne = new StringBuilder();
     try (TestRedis server = new TestRedis(TestServer.settings(), new InMemoryRedis());
         RespClient client = server.connect()) {
-      for (String call : calls) {
+      for (String call : String.join("", calls).split("(?<=\n)", 0)) {
         oneByOne.append(client.send(call).reply());
       }
     }
 
     assertThat(replies(data, String.join("", calls))).isEqualTo(oneByOne.toString());
+  }
+
+  @Test
+  void aTransactionThatItsBundleHasCrowdedOutIsSentAgainAndNoOther() throws IOException {
+    AtomicInteger sent = new AtomicInteger();
+    RedisStore crowding =
+        (command, options) ->
+            sent.incrementAndGet() == 2
+                ? CompletableFuture.completedFuture(new Replicated<>(RedisErrors.CROWDED, 1, false))
+                : data.execute(command, options);
+
+    String replies =
+        replies(crowding, transactions("INCR a", "INCR b", "INCR c", "INCR c") + "GET b\r\n");
+
+    assertThat(replies.replace("+OK\r\n+QUEUED\r\n*1\r\n", ""))
+        .isEqualTo(":1\r\n:1\r\n:1\r\n:2\r\n$1\r\n1\r\n");
+    assertThat(sent).hasValue(4 + 1 + 1);
+  }
+
+  @Test
+  void transactionsOfUnknownOutcomeAreNotSentAgain() throws IOException {
+    RedisStore lost = failing(new OutcomeUnknownException("lost"));
+
+    assertThat(replies(lost, transactions("INCR k", "INCR k") + "GET k\r\n"))
+        .matches("(\\+OK\r\n\\+QUEUED\r\n-ERR outcome unknown.*\r\n){2}\\$-1\r\n");
+  }
+
+  private static String transactions(String... calls) {
+    return Stream.of(calls).map("MULTI\r\n%s\r\nEXEC\r\n"::formatted).collect(Collectors.joining());
   }
 
   /** A store whose transactions fail. */

@@ -10,11 +10,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The plain writes of the Redis workload: {@code INCR} and {@code LPUSH}, alone and in pipelines.
- * On a shared counter, a write that was applied twice can pass for another of unknown outcome. So
- * each client has keys of its own, and takes new ones after such an outcome. Thread-safe.
+ * The plain writes of the Redis workload: {@code INCR} and {@code LPUSH}, alone, in pipelines, and
+ * in pipelined transactions. On a shared counter, a write that was applied twice can pass for
+ * another of unknown outcome. So each client has keys of its own, and takes new ones after such an
+ * outcome. Thread-safe.
  */
 final class RedisTallies {
   private static final int PIPELINE_MAX = 4;
@@ -38,7 +41,11 @@ final class RedisTallies {
     for (int i = session.random().nextInt(PIPELINE_MAX); i >= 0; i--) {
       pipeline.add(own.get(session.random().nextInt(own.size())));
     }
-    List<Object> replies = session.askAll(node, pipeline.stream().map(Tally::write).toList());
+    List<String> writes = pipeline.stream().map(Tally::write).toList();
+    List<Object> replies =
+        session.random().nextInt(4) == 0
+            ? askInTransactions(session, node, writes)
+            : session.askAll(node, writes);
     for (int i = 0; i < pipeline.size(); i++) {
       Tally tally = pipeline.get(i);
       // A broken connection has one reply for all.
@@ -54,6 +61,21 @@ final class RedisTallies {
       }
     }
     return replies.stream().noneMatch(Refusal.class::isInstance);
+  }
+
+  /** Each write is a transaction; the replies are those that the writes would have had alone. */
+  private static List<Object> askInTransactions(
+      RedisSession session, int node, List<String> writes) {
+    List<Object> replies =
+        session.askAll(
+            node, writes.stream().flatMap(write -> Stream.of("MULTI", write, "EXEC")).toList());
+    if (replies.size() == 1) {
+      return replies;
+    }
+    return IntStream.range(0, writes.size())
+        .mapToObj(i -> replies.get(3 * i + 2))
+        .map(reply -> reply instanceof List<?> one ? one.get(0) : reply)
+        .toList();
   }
 
   private List<Tally> newTallies() {

@@ -207,7 +207,7 @@ public final class BlockedCall {
   /** The take with one serial, resent until its outcome is known. */
   private final class Take {
     private final NodeReceipts receipts = node.receipts();
-    private final long serial = receipts.begin(keys);
+    private final long serial = node.beginTake(keys);
     private final Deadline lastTry = Deadline.after(ASKING_AGAIN);
     private Optional<Throwable> doubt = Optional.empty();
 

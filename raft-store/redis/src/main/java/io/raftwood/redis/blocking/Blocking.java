@@ -5,10 +5,15 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RaftGroup;
 import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.RedisCommand;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,7 +21,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +50,7 @@ public final class Blocking implements PeerService {
   private final WaitRouter waits;
   private final NodeReceipts receipts;
   private final AtomicLong lastId = new AtomicLong();
+  private final AtomicBoolean tickScheduled = new AtomicBoolean();
 
   /**
    * Starts the thread.
@@ -52,17 +60,14 @@ public final class Blocking implements PeerService {
   public Blocking(BlockingHost host, boolean putsBack) {
     this.host = host;
     this.self = new ReceiptOwner(host.locator().self(), new SecureRandom().nextLong());
-    this.led = new LeaderWaits(host, tasks, System::nanoTime);
     this.waits =
         new WaitRouter(host, group -> new NodeWaits(host, self, group, tasks, System::nanoTime));
+    this.led = new LeaderWaits(host, self, waits::wake, tasks, System::nanoTime);
     this.receipts = new NodeReceipts(host, self, this::execute, System::nanoTime);
     thread.setRemoveOnCancelPolicy(true);
-    every(TICK_MILLIS, this::tick);
-    every(SWEEP_MILLIS, new ReceiptSweeper(host, this::execute, putsBack)::sweep);
-  }
-
-  private void every(long millis, Runnable task) {
-    var unused = thread.scheduleWithFixedDelay(logged(task), millis, millis, TimeUnit.MILLISECONDS);
+    Runnable sweep = logged(new ReceiptSweeper(host, this::execute, putsBack)::sweep);
+    var unused =
+        thread.scheduleWithFixedDelay(sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** The executor would swallow an exception, and never run a periodic task again. */
@@ -84,9 +89,23 @@ public final class Blocking implements PeerService {
     return thread.schedule(logged(task), millis, TimeUnit.MILLISECONDS);
   }
 
+  /** Follows whatever makes a wait or a take: a node without any has no ticks. */
+  private void scheduleTick() {
+    if (!tickScheduled.get() && tickScheduled.compareAndSet(false, true)) {
+      var unused = schedule(TICK_MILLIS, this::tick);
+    }
+  }
+
   private void tick() {
+    tickScheduled.set(false);
     tasks.executeLong(led::tick);
     tasks.executeLong(waits::tick);
+    tasks.executeLong(
+        () -> {
+          if (!led.isIdle() || !waits.isIdle() || !receipts.isSettled()) {
+            scheduleTick();
+          }
+        });
     if (!receipts.isSettled()) {
       receipts.settleOverdue();
       var unused = schedule(NodeReceipts.OVERDUE.toMillis(), receipts::settleOverdue);
@@ -103,6 +122,52 @@ public final class Blocking implements PeerService {
 
   void addWait(NodeWaits.Wait wait, List<DatabaseKey> keys, Executor caller) {
     tasks.executeOn(caller, () -> waits.add(wait, keys));
+    scheduleTick();
+  }
+
+  /** See {@link NodeReceipts#begin}. */
+  long beginTake(List<DatabaseKey> keys) {
+    long serial = receipts.begin(keys);
+    scheduleTick();
+    return serial;
+  }
+
+  /**
+   * Has {@code send} propose {@code commands}. If they push to a key that a call waits for, and
+   * this node leads, the call is woken at once, so that its take shares their log entry.
+   */
+  public <T> CompletableFuture<T> pushing(
+      List<RedisCommand> commands, Supplier<CompletableFuture<T>> send) {
+    List<Push> pushes = waitBytes() == 0 ? List.of() : Push.of(commands, led::hasWaits);
+    if (pushes.isEmpty()) {
+      return send.get();
+    }
+    Map<String, RaftGroup.Gather> gathers = new HashMap<>();
+    Map<String, List<Push>> byGroup = new HashMap<>();
+    for (Push push : pushes) {
+      // In a backlog a take would wait for the push's turn, and hold up other takes.
+      groupOf(List.of(push.key()))
+          .flatMap(host::led)
+          .filter(replica -> !replica.isOverloaded())
+          .ifPresent(
+              replica -> {
+                gathers.computeIfAbsent(replica.group(), group -> replica.gather());
+                byGroup.computeIfAbsent(replica.group(), group -> new ArrayList<>()).add(push);
+              });
+    }
+    try {
+      return send.get();
+    } finally {
+      gathers.forEach((group, gather) -> wakeEarly(group, byGroup.get(group), gather));
+    }
+  }
+
+  /** A push that was refused, or waits for eviction or memory, wakes nobody. */
+  private void wakeEarly(String group, List<Push> pushes, RaftGroup.Gather gather) {
+    if (gather.hasCommand().getAsBoolean()) {
+      tasks.executeOn(Runnable::run, () -> pushes.forEach(push -> led.wakeEarly(group, push)));
+    }
+    tasks.executeOn(Runnable::run, () -> waits.afterTakes(group, gather.end()));
   }
 
   void removeWait(long id, Executor caller) {
@@ -111,7 +176,7 @@ public final class Blocking implements PeerService {
 
   /** Whether this node leads the group of {@code keys}, and knows that nobody waits for them. */
   boolean hasNoWaits(List<DatabaseKey> keys) {
-    return groupOf(keys).filter(group -> led.hasNoWaits(group, self, keys)).isPresent();
+    return groupOf(keys).filter(group -> led.hasNoWaits(group, keys)).isPresent();
   }
 
   NodeReceipts receipts() {
@@ -141,15 +206,17 @@ public final class Blocking implements PeerService {
     WaitMessage message = WaitMessage.LAYOUT.decode(request);
     if (message instanceof WaitMessage.Update update) {
       return PeerService.refusal(sender, update.owner().node())
-          .orElseGet(
-              () ->
-                  CompletableFuture.supplyAsync(
-                      () -> WaitMessage.Verdict.LAYOUT.encode(led.update(update)), tasks));
+          .orElseGet(() -> CompletableFuture.supplyAsync(() -> update(update), tasks));
     }
     if (message instanceof WaitMessage.Wake wake && wake.start() == self.start()) {
       tasks.execute(() -> waits.wake(wake.group(), wake.ids()));
     }
     return CompletableFuture.completedFuture(WaitMessage.RECEIVER.encode(self));
+  }
+
+  private Bytes update(WaitMessage.Update update) {
+    scheduleTick();
+    return WaitMessage.Verdict.LAYOUT.encode(led.update(update));
   }
 
   @Override

@@ -41,28 +41,11 @@ public record BlockingHost(
     GroupClient client,
     KvGroups groups,
     PeerTransport transport,
-    Function<String, Duration> silence,
-    KeyChanges changes) {
+    Function<String, Duration> silence) {
   /** A node that takes longer to reply counts as gone. */
   static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(3);
-
-  /** The committed changes of keys. */
-  @FunctionalInterface
-  public interface KeyChanges {
-    /** Reports changes to {@code listener}, on any thread, until the result is run. */
-    Runnable follow(Listener listener);
-  }
-
-  /** Receives changes that are already visible in this node's replica. */
-  public interface Listener {
-    /** Keys of {@code group} have changed. It may do short reads of the replica. */
-    void changed(String group, List<DatabaseKey> keys);
-
-    /** Any key may have changed unnoticed. */
-    void missed();
-  }
 
   /** The group that has all of {@code keys}, if one does. */
   Optional<String> groupOf(List<DatabaseKey> keys) {

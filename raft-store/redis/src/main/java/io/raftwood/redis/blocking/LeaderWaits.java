@@ -1,5 +1,7 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.KeyListener;
 import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.RaftGroup;
@@ -18,14 +20,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * The waits of all nodes in the groups that this node leads. They are in memory only: a node whose
- * waits are lost is told so, and sends them again. Confined to {@link WaitTasks}, except for the
- * listener methods.
+ * waits are lost is told so, and sends them again. Confined to {@link WaitTasks}, except where
+ * noted.
  */
-final class LeaderWaits implements BlockingHost.Listener {
+final class LeaderWaits {
   /** The memory for all waits. */
   static final long BYTES_MAX = MemoryPlan.BLOCKED_CALLS.bytes();
 
@@ -37,10 +40,11 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   private final BlockingHost host;
   private final WaitTasks tasks;
+  private final ReceiptOwner self;
+  private final BiConsumer<String, List<Long>> wakeHere;
   private final LongSupplier nanos;
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
   private final AtomicBoolean wakeScheduled = new AtomicBoolean();
-  private Optional<Runnable> stopFollowing = Optional.empty();
   private volatile long bytes;
 
   /** Of the running {@link #wakeAll}; negative once it has skipped a queue. */
@@ -54,6 +58,7 @@ final class LeaderWaits implements BlockingHost.Listener {
   private record Group(
       String name,
       WaitQueues queues,
+      KeyListener changes,
       Map<ReceiptOwner, Session> sessions,
       Map<Awaited, Boolean> counting) {}
 
@@ -64,8 +69,16 @@ final class LeaderWaits implements BlockingHost.Listener {
     long heardNanos;
   }
 
-  LeaderWaits(BlockingHost host, WaitTasks tasks, LongSupplier nanos) {
+  /** {@code wakeHere} wakes waits of this node, {@code self}, by their group and IDs. */
+  LeaderWaits(
+      BlockingHost host,
+      ReceiptOwner self,
+      BiConsumer<String, List<Long>> wakeHere,
+      WaitTasks tasks,
+      LongSupplier nanos) {
     this.host = host;
+    this.self = self;
+    this.wakeHere = wakeHere;
     this.tasks = tasks;
     this.nanos = nanos;
   }
@@ -77,9 +90,9 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   /**
    * Whether no call waits for {@code keys}. A new leader cannot tell before it has got the waits of
-   * its own node, {@code self}. Thread-safe.
+   * its own node. Thread-safe.
    */
-  boolean hasNoWaits(String group, ReceiptOwner self, List<DatabaseKey> keys) {
+  boolean hasNoWaits(String group, List<DatabaseKey> keys) {
     Group led = groups.get(group);
     return led != null
         && led.sessions().containsKey(self)
@@ -87,22 +100,38 @@ final class LeaderWaits implements BlockingHost.Listener {
         && host.led(group).isPresent();
   }
 
+  /** Whether a call waits for {@code key} in any group that this node leads. Thread-safe. */
+  boolean hasWaits(DatabaseKey key) {
+    return groups.values().stream()
+        .anyMatch(led -> led.queues().hasWaits(key.database(), key.name()));
+  }
+
+  /** Whether there is nothing to {@link #tick} for. */
+  boolean isIdle() {
+    return groups.isEmpty();
+  }
+
+  /** See {@link WaitQueues#wakeEarly}. */
+  void wakeEarly(String group, Push push) {
+    Group led = groups.get(group);
+    if (led != null) {
+      announce(led, led.queues().wakeEarly(push, nanos.getAsLong()));
+    }
+  }
+
   WaitMessage.Verdict update(WaitMessage.Update update) {
-    if (host.led(update.group()).isEmpty()) {
+    Optional<RaftGroup> replica = host.led(update.group());
+    if (replica.isEmpty()) {
       return WaitMessage.Verdict.BEGIN_AGAIN;
     }
-    Group group =
-        groups.computeIfAbsent(
-            update.group(),
-            name -> new Group(name, new WaitQueues(), new ConcurrentHashMap<>(), new HashMap<>()));
+    Group group = groups.computeIfAbsent(update.group(), this::newGroup);
+    // Each time, since the replica may have been started anew.
+    replica.get().reportKeysTo(group.changes());
     if (!isNext(group.sessions().get(update.owner()), update)) {
       return WaitMessage.Verdict.BEGIN_AGAIN;
     }
     if (update.first()) {
       drop(group, update.owner());
-    }
-    if (stopFollowing.isEmpty()) {
-      stopFollowing = Optional.of(host.changes().follow(this));
     }
     Session session = group.sessions().computeIfAbsent(update.owner(), owner -> new Session());
     session.sequence = update.sequence();
@@ -116,6 +145,11 @@ final class LeaderWaits implements BlockingHost.Listener {
     }
     scheduleWake();
     return new WaitMessage.Verdict(true, refused);
+  }
+
+  private Group newGroup(String name) {
+    WaitQueues queues = new WaitQueues(self);
+    return new Group(name, queues, new Changes(queues), new ConcurrentHashMap<>(), new HashMap<>());
   }
 
   /** An update whose sender has given up on it may still arrive. */
@@ -159,22 +193,26 @@ final class LeaderWaits implements BlockingHost.Listener {
     }
   }
 
-  @Override
-  public void changed(String group, List<DatabaseKey> keys) {
-    Group led = groups.get(group);
-    boolean awaited = false;
-    for (DatabaseKey key : keys) {
-      awaited |= led != null && led.queues().touch(key.database(), key.name());
-    }
-    if (awaited && wakeScheduled.compareAndSet(false, true)) {
-      tasks.executeOn(Runnable::run, this::wakeAll);
-    }
-  }
+  /** Runs on the apply thread, and wakes no other for keys without waits. */
+  private final class Changes implements KeyListener {
+    private final WaitQueues queues;
 
-  @Override
-  public void missed() {
-    groups.values().forEach(group -> group.queues().touchAll());
-    scheduleWake();
+    Changes(WaitQueues queues) {
+      this.queues = queues;
+    }
+
+    @Override
+    public void changed(int database, Bytes key) {
+      if (queues.touch(database, key)) {
+        scheduleWake();
+      }
+    }
+
+    @Override
+    public void missed() {
+      queues.touchAll();
+      scheduleWake();
+    }
   }
 
   private void scheduleWake() {
@@ -261,6 +299,10 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   /** A node that cannot be woken loses all its waits, or each of them would hold up the others. */
   private void send(Group group, ReceiptOwner owner, List<Long> ids) {
+    if (owner.equals(self)) {
+      wakeHere.accept(group.name(), ids);
+      return;
+    }
     var unused =
         host.send(owner.node(), new WaitMessage.Wake(owner.start(), group.name(), ids))
             .thenApply(WaitMessage.RECEIVER::decode)
@@ -285,11 +327,10 @@ final class LeaderWaits implements BlockingHost.Listener {
         }
       }
       wake(group);
-    }
-    groups.values().removeIf(group -> group.sessions().isEmpty());
-    if (groups.isEmpty()) {
-      stopFollowing.ifPresent(Runnable::run);
-      stopFollowing = Optional.empty();
+      if (group.sessions().isEmpty()) {
+        groups.remove(group.name());
+        host.replicas().find(group.name()).ifPresent(here -> here.reportKeysTo(KeyListener.NONE));
+      }
     }
   }
 }

@@ -4,7 +4,6 @@ import io.raftwood.level.Feature;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +32,7 @@ final class NodeWaits {
   private final Map<Long, Wait> waits = new LinkedHashMap<>();
   private final Map<Long, Wait> unsent = new LinkedHashMap<>();
   private final List<Long> ended = new ArrayList<>();
+  private final TakeOrder takes = new TakeOrder();
 
   /** The node that has accepted all updates since a first one. */
   private Optional<String> leader = Optional.empty();
@@ -76,6 +76,10 @@ final class NodeWaits {
 
   /** Adds {@code wait}, or resumes it after a wake-up. */
   void add(Wait wait) {
+    if (waits.isEmpty()) {
+      // There were no ticks.
+      followLeader();
+    }
     waits.put(wait.id(), wait);
     unsent.put(wait.id(), wait);
     sendSoon();
@@ -97,24 +101,28 @@ final class NodeWaits {
   }
 
   void wake(List<Long> ids) {
-    List<Listener> ordered = new ArrayList<>();
+    if (host.led(group).isEmpty()) {
+      // Only the leader relies on the order between its wakes.
+      takes.restart();
+    }
     for (long id : ids) {
       Wait wait = waits.get(id);
-      if (wait != null && wait.ordered()) {
-        ordered.add(wait.listener());
+      if (wait != null && (wait.ordered() || ids.size() == 1)) {
+        takes.wake(wait.listener());
       } else if (wait != null) {
         wait.listener().woken(() -> {});
       }
     }
-    wakeInOrder(ordered.iterator());
   }
 
-  /** The calls may be on different threads, so each wakes the next once it has sent its take. */
-  private static void wakeInOrder(Iterator<Listener> calls) {
-    boolean woken = false;
-    while (!woken && calls.hasNext()) {
-      woken = calls.next().woken(() -> wakeInOrder(calls));
-    }
+  /** Runs {@code task}, on any thread, once the calls that were woken in order have sent takes. */
+  void afterTakes(Runnable task) {
+    takes.afterwards(task);
+  }
+
+  /** Whether there is nothing to {@link #tick} for. */
+  boolean isIdle() {
+    return waits.isEmpty() && ended.isEmpty() && !sending && !pausing;
   }
 
   private void tell(long id, Consumer<Listener> news) {
@@ -125,11 +133,16 @@ final class NodeWaits {
   }
 
   void tick() {
+    takes.tick();
     pausing = false;
+    followLeader();
+    send(!waits.isEmpty() && nanos.getAsLong() - sentNanos >= HEARTBEAT_NANOS);
+  }
+
+  private void followLeader() {
     if (!sending && leader.isPresent() && !leader.equals(host.leaderOf(group))) {
       beginAgain();
     }
-    send(!waits.isEmpty() && nanos.getAsLong() - sentNanos >= HEARTBEAT_NANOS);
   }
 
   private void beginAgain() {

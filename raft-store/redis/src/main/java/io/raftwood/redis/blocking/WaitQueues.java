@@ -18,12 +18,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
  * The waits on the keys of one group, in the order of their arrival, as its leader keeps them.
- * Single-threaded, except for {@link #touch} and {@link #hasWaits}.
+ * Single-threaded, except for {@link #touch}, {@link #touchAll} and {@link #hasWaits}.
  */
 final class WaitQueues {
   /**
@@ -45,6 +46,7 @@ final class WaitQueues {
   private final Map<Name, Map<Awaited, NavigableSet<Place>>> queues = new ConcurrentHashMap<>();
 
   private final Set<Name> touched = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean allTouched = new AtomicBoolean();
 
   /** The queues to look at, though their keys may not have changed. */
   private Set<Awaited> stirred = new LinkedHashSet<>();
@@ -52,7 +54,15 @@ final class WaitQueues {
   /** The woken waits with their wake-up times, oldest first. */
   private final Map<Wait, Long> turns = new LinkedHashMap<>();
 
+  private final ReceiptOwner self;
   private long added;
+
+  /**
+   * At the leader {@code self}, whose own ordered waits send their takes in the order of all wakes.
+   */
+  WaitQueues(ReceiptOwner self) {
+    this.self = self;
+  }
 
   /** Comparable for the same reason as {@link Awaited}. */
   private record Name(int database, Bytes key) implements Comparable<Name> {
@@ -100,6 +110,9 @@ final class WaitQueues {
     private long number;
     private boolean woken;
 
+    /** Whether it was woken for an element that may not come. */
+    private boolean doubtful;
+
     Wait(ReceiptOwner owner, long id, List<Awaited> awaited, long arrivalNanos, boolean ordered) {
       this.owner = owner;
       this.id = id;
@@ -134,6 +147,7 @@ final class WaitQueues {
   /** {@code wait} was woken and found nothing. It keeps its place. */
   void resume(Wait wait) {
     wait.woken = false;
+    wait.doubtful = false;
     turns.remove(wait);
     stirQueues(wait);
   }
@@ -168,9 +182,9 @@ final class WaitQueues {
     return waited;
   }
 
-  /** Marks all keys as changed. */
+  /** Marks all keys as changed. Thread-safe. */
   void touchAll() {
-    touched.addAll(queues.keySet());
+    allTouched.set(true);
   }
 
   /** Has the next {@link #wake} look at the queue of {@code awaited}. */
@@ -189,6 +203,9 @@ final class WaitQueues {
    */
   List<Wait> wake(ToLongFunction<Awaited> available, long nowNanos) {
     endTurns(nowNanos);
+    if (allTouched.getAndSet(false)) {
+      touched.addAll(queues.keySet());
+    }
     for (Name name : List.copyOf(touched)) {
       touched.remove(name);
       stirred.addAll(queues.getOrDefault(name, Map.of()).keySet());
@@ -204,14 +221,39 @@ final class WaitQueues {
     return wakeIn(Set.of(queueOf(awaited)), available, nowNanos);
   }
 
+  /**
+   * The waits to wake for {@code push}, which is proposed but not applied yet. Their takes follow
+   * it in the log. A take that finds nothing waits again.
+   */
+  List<Wait> wakeEarly(Push push, long nowNanos) {
+    List<Wait> woken = new ArrayList<>();
+    Name name = new Name(push.key().database(), push.key().name());
+    // A stream has a queue for each consumer group.
+    queues.getOrDefault(name, Map.of()).entrySet().stream()
+        .filter(queue -> queue.getKey().kind() == push.kind())
+        .limit(BACKLOG)
+        .forEach(
+            queue ->
+                wakeInOrder(
+                    queue.getValue(),
+                    Math.min(push.elements(), BACKLOG),
+                    0,
+                    giveTurns(woken, nowNanos)));
+    woken.forEach(wait -> wait.doubtful = !push.certain());
+    return woken;
+  }
+
+  private Consumer<Wait> giveTurns(List<Wait> woken, long nowNanos) {
+    return wait -> {
+      wait.woken = true;
+      turns.put(wait, nowNanos);
+      woken.add(wait);
+    };
+  }
+
   private List<Wait> wakeIn(Set<Awaited> chosen, ToLongFunction<Awaited> available, long nowNanos) {
     List<Wait> woken = new ArrayList<>();
-    Consumer<Wait> wake =
-        wait -> {
-          wait.woken = true;
-          turns.put(wait, nowNanos);
-          woken.add(wait);
-        };
+    Consumer<Wait> wake = giveTurns(woken, nowNanos);
     for (Awaited which : chosen) {
       Set<Place> queue = queues.getOrDefault(Name.of(which), Map.of()).get(which);
       if (queue != null && isEntry(which)) {
@@ -240,21 +282,47 @@ final class WaitQueues {
   }
 
   private void wakeTakers(Set<Place> queue, long available, Consumer<Wait> wake) {
-    boolean inOrder = available < BACKLOG;
+    if (available < BACKLOG) {
+      wakeInOrder(queue, available, 1, wake);
+      return;
+    }
     long left = available;
+    for (Iterator<Place> places = queue.iterator(); left > 0 && places.hasNext(); ) {
+      Wait wait = places.next().call;
+      if (!wait.woken) {
+        wake.accept(wait);
+      }
+      left -= turns.containsKey(wait) ? 1 : 0;
+    }
+  }
+
+  /**
+   * Wakes the oldest waits whose takes keep their order, one for each of the {@code elements}.
+   *
+   * @param claimed how many of them a wait takes that has its turn already
+   */
+  private void wakeInOrder(Set<Place> queue, long elements, int claimed, Consumer<Wait> wake) {
+    long left = elements;
     Wait previous = null;
     for (Iterator<Place> places = queue.iterator(); left > 0 && places.hasNext(); ) {
       Wait wait = places.next().call;
       boolean hasTurn = turns.containsKey(wait);
-      if (inOrder && (hasTurn || previous != null && !wait.staysBehind(previous))) {
+      if (previous != null && !wait.staysBehind(previous) || hasTurn && !mayBeFollowed(wait)) {
         return;
+      }
+      if (hasTurn || !wait.woken) {
+        previous = wait;
+        left -= hasTurn ? claimed : 1;
       }
       if (!wait.woken) {
         wake.accept(wait);
-        previous = wait;
       }
-      left -= turns.containsKey(wait) ? 1 : 0;
     }
+  }
+
+  /** Behind a take that finds nothing, a younger wait could get the next element. */
+  private boolean mayBeFollowed(Wait wait) {
+    return wait.owner.equals(self) && !wait.doubtful;
   }
 
   private void endTurns(long nowNanos) {

@@ -54,6 +54,15 @@ final class WaitRouter {
     Optional.ofNullable(groups.get(group)).ifPresent(known -> known.wake(ids));
   }
 
+  /** See {@link NodeWaits#afterTakes}. */
+  void afterTakes(String group, Runnable task) {
+    Optional.ofNullable(groups.get(group)).ifPresentOrElse(known -> known.afterTakes(task), task);
+  }
+
+  boolean isIdle() {
+    return groups.values().stream().allMatch(NodeWaits::isIdle);
+  }
+
   void tick() {
     int now = host.groups().slotEpoch();
     if (now != slotEpoch) {

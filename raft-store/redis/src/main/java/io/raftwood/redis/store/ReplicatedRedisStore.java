@@ -356,9 +356,7 @@ public final class ReplicatedRedisStore implements GroupStore {
   private CompletableFuture<Replicated<RedisReply>> sendAsItIs(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
-      return attempt(
-          options.alone(),
-          () -> together(key, encoder.together(transaction, slots), options.alone()));
+      return attempt(options, () -> together(key, encoder.together(transaction, slots), options));
     }
     if (!command.writes()) {
       Step step = encoder.step(command, slots);

@@ -179,7 +179,8 @@ class BlockedCallTest {
     assertThat(cluster.messages())
         .map(WaitMessage.LAYOUT::decode)
         .filteredOn(WaitMessage.Wake.class::isInstance)
-        .hasSize(1);
+        .as("the leader wakes its own waits without a message")
+        .hasSize(node.equals("n1") ? 0 : 1);
   }
 
   @Test

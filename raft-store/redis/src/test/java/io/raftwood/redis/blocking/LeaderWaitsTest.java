@@ -3,6 +3,7 @@ package io.raftwood.redis.blocking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.KeyListener;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.InternalCommand;
@@ -20,7 +21,9 @@ class LeaderWaitsTest {
   private final InMemoryBlocking cluster = new InMemoryBlocking(true);
   private final Queue<Runnable> own = new ArrayDeque<>();
   private final WaitTasks tasks = new WaitTasks(own::add, () -> true);
-  private final LeaderWaits waits = new LeaderWaits(cluster.host("n1"), tasks, () -> 0);
+  private final LeaderWaits waits =
+      new LeaderWaits(
+          cluster.host("n1"), new ReceiptOwner("n1", 1), (group, ids) -> {}, tasks, () -> 0);
 
   @AfterEach
   void stop() {
@@ -71,6 +74,18 @@ class LeaderWaitsTest {
     cluster.call("rpush q0 a");
     disk.complete(null);
     assertWokenByOwnThread();
+  }
+
+  @Test
+  void onlyAChangeOfAnAwaitedKeyWakesAThread() {
+    awaitOnBorrowedThread(1, Awaited.Kind.ELEMENT);
+    KeyListener changes = cluster.listener("n1");
+
+    changes.changed(0, Bytes.utf8("other"));
+    changes.changed(1, Bytes.utf8("q0"));
+    assertThat(own).isEmpty();
+    changes.changed(0, Bytes.utf8("q0"));
+    assertThat(own).hasSize(1);
   }
 
   private void awaitOnBorrowedThread(int keys, Awaited.Kind kind) {

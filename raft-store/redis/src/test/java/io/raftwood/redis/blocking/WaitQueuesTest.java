@@ -4,6 +4,7 @@ import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.machine.CommandTable;
@@ -18,7 +19,9 @@ import org.junit.jupiter.api.Timeout;
 class WaitQueuesTest {
   private static final Bytes STREAM = Bytes.utf8("s");
 
-  private final WaitQueues queues = new WaitQueues();
+  private static final ReceiptOwner LEADER = new ReceiptOwner("leader", 1);
+
+  private final WaitQueues queues = new WaitQueues(LEADER);
   private int reads;
   private long nanos;
 
@@ -73,6 +76,45 @@ class WaitQueuesTest {
         queues.remove(wait);
       }
     }
+  }
+
+  private List<Long> push(int elements, boolean certain) {
+    Push push =
+        new Push(new DatabaseKey(0, Bytes.utf8("q")), Awaited.Kind.ELEMENT, elements, certain);
+    return queues.wakeEarly(push, nanos).stream().map(wait -> wait.id).toList();
+  }
+
+  @Test
+  void pushesInFlightWakeTheLeadersOwnWaitsOneAfterAnother() {
+    IntStream.rangeClosed(1, 5).forEach(id -> addAt("leader", id, true));
+    addAt("n2", 6, true);
+    addAt("leader", 7, true);
+
+    assertThat(push(1, true)).containsExactly(1L);
+    assertThat(push(2, true)).containsExactly(2L, 3L);
+    assertThat(wake(3)).as("the elements that they were woken for").isEmpty();
+    queues.touchAll();
+    assertThat(wake(4)).as("one more, of a script").containsExactly(4L);
+    assertThat(push(3, true)).as("another node's take could overtake").containsExactly(5L);
+  }
+
+  @Test
+  void nobodyIsWokenBehindATakeThatMayFindNothingOrComesLate() {
+    WaitQueues.Wait first = addAt("leader", 1, true);
+    WaitQueues.Wait second = addAt("leader", 2, false);
+    addAt("n2", 3, true);
+    addAt("n2", 4, true);
+
+    assertThat(push(1, false)).containsExactly(1L);
+    assertThat(push(1, true)).isEmpty();
+    queues.resume(first);
+    assertThat(push(2, true)).containsExactly(1L);
+    queues.remove(first);
+    assertThat(push(2, true)).containsExactly(2L);
+    assertThat(push(1, true)).isEmpty();
+    queues.remove(second);
+    assertThat(push(1, true)).containsExactly(3L);
+    assertThat(push(1, true)).isEmpty();
   }
 
   @Test

@@ -242,13 +242,27 @@ final class DataRequests {
     while (calls.size() > replies.size()) {
       waiting.putBack(calls.remove(calls.size() - 1));
     }
-    bundle.send();
-    CompletableFuture<Void> all =
-        CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new));
+    List<RedisCommand> commands = calls.stream().map(call -> call.data().orElseThrow()).toList();
+    CompletableFuture<Void> all = send(bundle, commands, replies);
     if (!calls.get(0).writes()) {
       readsHere = all.isDone();
     }
     result.await(all, () -> replyAll(calls, replies));
+  }
+
+  /** Sends the {@code bundle} of {@code commands}; completes with the last of their replies. */
+  CompletableFuture<Void> send(
+      Bundle bundle,
+      List<RedisCommand> commands,
+      List<CompletableFuture<Replicated<RedisReply>>> replies) {
+    return context
+        .backend()
+        .pushing(
+            commands,
+            () -> {
+              bundle.send();
+              return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new));
+            });
   }
 
   /**
@@ -261,7 +275,7 @@ final class DataRequests {
       List<ParsedRequest> calls, List<CompletableFuture<Replicated<RedisReply>>> replies) {
     for (int i = 0; i < calls.size(); i++) {
       ParsedRequest call = calls.get(i);
-      if (i >= replies.size() || Neighbours.areToBlame(call, replies.get(i))) {
+      if (i >= replies.size() || Neighbours.areToBlame(call.writes(), replies.get(i))) {
         List<ParsedRequest> behind = List.copyOf(calls.subList(i + 1, calls.size()));
         List<CompletableFuture<Replicated<RedisReply>>> kept =
             call.writes() ? List.copyOf(replies.subList(i + 1, calls.size())) : List.of();
@@ -296,7 +310,7 @@ final class DataRequests {
     return execute(call.name(), call.data().orElseThrow(), options);
   }
 
-  private CompletableFuture<Replicated<RedisReply>> execute(
+  CompletableFuture<Replicated<RedisReply>> execute(
       String name, RedisCommand command, RequestOptions options) {
     return AuditedCommand.run(
         context.shared().audit(),

@@ -36,13 +36,13 @@ final class Neighbours {
    * not fit into one log entry or message; and large objects are read on other threads. Every write
    * after such a request was rejected too.
    */
-  static boolean areToBlame(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> reply) {
+  static boolean areToBlame(boolean writes, CompletableFuture<Replicated<RedisReply>> reply) {
     Optional<Throwable> failure = failure(reply);
     if (spansGroups(reply)
         || failure.isPresent() && failure.get() instanceof LevelTooLowException) {
       return true;
     }
-    if (!call.writes()) {
+    if (!writes) {
       return failure.isPresent()
           ? failure.get() instanceof OverloadedException
           : reply.join().value().equals(RedisErrors.LONG);

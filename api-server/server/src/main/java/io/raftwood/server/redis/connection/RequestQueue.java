@@ -4,6 +4,7 @@ import io.raftwood.memory.ReplyScope;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.command.AuditedCommand;
@@ -45,6 +46,7 @@ public final class RequestQueue {
 
   private final ReplySender sender;
   private final DataRequests data;
+  private final PipelinedTransactions transactions;
   private final SubscriptionRequests subscriptions;
   private boolean atFence;
   private boolean closed;
@@ -68,6 +70,7 @@ public final class RequestQueue {
             blocking,
             new ConnectionUsage(context.shared().sampler(), session));
     this.data = new DataRequests(waiting, result, sender);
+    this.transactions = new PipelinedTransactions(waiting, result, sender, data);
     this.subscriptions = new SubscriptionRequests(waiting, result, sender);
   }
 
@@ -207,11 +210,19 @@ public final class RequestQueue {
   }
 
   private void execute(ParsedRequest call) {
+    if (transactions.reply(call)) {
+      return;
+    }
     try {
-      if (waitsAtFence(call)) {
+      List<RedisTransaction> together = transactions.peek(call);
+      if ((!together.isEmpty() || usesData(call)) && waitsAtFence(call)) {
         return;
       }
       SubscribeCommands.requireAllowed(session, call);
+      if (!together.isEmpty()) {
+        transactions.run(call, together);
+        return;
+      }
       begin(
           Refusals.loadsWithoutStoring(session.user(), call)
               ? call.with(context.commands().get(call.name()))
@@ -227,11 +238,13 @@ public final class RequestQueue {
     }
   }
 
+  private boolean usesData(ParsedRequest call) {
+    return session.transaction().isOpen() ? call.name().equals("exec") : call.data().isPresent();
+  }
+
   /** Queues {@code call} again if subscriptions of the client's other connections go first. */
   private boolean waitsAtFence(ParsedRequest call) {
-    boolean usesData =
-        session.transaction().isOpen() ? call.name().equals("exec") : call.data().isPresent();
-    if (!usesData || waiting.isFenced() || !session.user().isAdmitted()) {
+    if (waiting.isFenced() || !session.user().isAdmitted()) {
       return false;
     }
     Optional<CompletableFuture<Void>> settled =

@@ -64,6 +64,11 @@ public final class OpenTransaction {
     return open;
   }
 
+  /** Whether no {@code MULTI} or {@code WATCH} bears on the next transaction. */
+  public boolean isBlank() {
+    return !open && watched.isEmpty() && !changed && failedWatches == 0;
+  }
+
   /** The database of the last queued {@code SELECT}. */
   public Optional<Integer> selected() {
     return selected;

@@ -32,6 +32,7 @@ import java.util.function.LongConsumer;
  * <p>A command can need several steps: a script may only read, and a transaction may hold anything.
  */
 public final class Dispatcher implements ConnectionStore {
+  private final RedisBackend backend;
   private final GroupStore groups;
   private final LeaseReads leases;
   private final LimitGate limits;
@@ -46,6 +47,7 @@ public final class Dispatcher implements ConnectionStore {
       LongReads threads,
       ByteBudget memory,
       PrometheusRegistry registry) {
+    this.backend = backend;
     groups = backend.groups();
     leases = backend.leases();
     limits = backend.limits();
@@ -59,7 +61,13 @@ public final class Dispatcher implements ConnectionStore {
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
     limits.touch(command);
-    return command.writes() ? send(command, options) : read(command, options);
+    if (!command.writes()) {
+      return read(command, options);
+    }
+    // A bundle is proposed later, by its owner.
+    return options.bundle().isPresent()
+        ? send(command, options)
+        : backend.pushing(List.of(command), () -> send(command, options));
   }
 
   /**
@@ -111,7 +119,7 @@ public final class Dispatcher implements ConnectionStore {
     run.forEach(limits::touch);
     return run.stream().anyMatch(RestoreRequests::restores)
         ? CompletableFuture.completedFuture(Optional.empty())
-        : groups.executeRun(run, options);
+        : backend.pushing(run, () -> groups.executeRun(run, options));
   }
 
   @Override

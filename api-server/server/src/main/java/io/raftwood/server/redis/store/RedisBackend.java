@@ -1,12 +1,15 @@
 package io.raftwood.server.redis.store;
 
 import io.raftwood.raft.Bundle;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -23,4 +26,10 @@ public record RedisBackend(
     Optional<Blocking> blocking,
     CrossingCounter crossings,
     LimitGate limits,
-    BooleanSupplier json) {}
+    BooleanSupplier json) {
+  /** See {@link Blocking#pushing}. */
+  public <T> CompletableFuture<T> pushing(
+      List<RedisCommand> commands, Supplier<CompletableFuture<T>> send) {
+    return blocking.isPresent() ? blocking.get().pushing(commands, send) : send.get();
+  }
+}

@@ -1,0 +1,97 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.DatabaseKey;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Footprint;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.SortedSetWrite;
+import io.raftwood.redis.syntax.Arguments;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The elements that a request adds to a key, as far as its arguments tell.
+ *
+ * @param certain whether they are there afterwards unless the request fails
+ */
+record Push(DatabaseKey key, Awaited.Kind kind, int elements, boolean certain) {
+  /** The pushes of {@code commands}, which are applied together, to the {@code awaited} keys. */
+  static List<Push> of(List<RedisCommand> commands, Predicate<DatabaseKey> awaited) {
+    if (!mayFill(commands)) {
+      return List.of();
+    }
+    Map<DatabaseKey, Push> pushes = new LinkedHashMap<>();
+    calls(commands)
+        .flatMap(call -> of(call).stream())
+        .filter(push -> awaited.test(push.key))
+        .forEach(push -> pushes.merge(push.key, push, Push::plus));
+    if (pushes.isEmpty()) {
+      return List.of();
+    }
+    calls(commands)
+        .filter(call -> call.writes() && of(call).isEmpty())
+        .flatMap(call -> Footprint.of(call).keys().stream())
+        .forEach(key -> pushes.computeIfPresent(key, (same, push) -> push.doubted()));
+    boolean watches =
+        commands.stream()
+            .anyMatch(one -> one instanceof RedisTransaction calls && !calls.watched().isEmpty());
+    return pushes.values().stream().map(push -> watches ? push.doubted() : push).toList();
+  }
+
+  /** All that other writes pay while a client waits. */
+  private static boolean mayFill(List<RedisCommand> commands) {
+    for (RedisCommand one : commands) {
+      if (one instanceof RedisTransaction calls
+          ? mayFill(calls.calls())
+          : one.has(CommandFlag.FILLS_QUEUE)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Stream<RedisCommand> calls(List<RedisCommand> commands) {
+    return commands.stream()
+        .flatMap(
+            one -> one instanceof RedisTransaction calls ? calls.calls().stream() : Stream.of(one));
+  }
+
+  private static Optional<Push> of(RedisCommand call) {
+    if (InDatabase.unwrap(call) instanceof SortedSetWrite.Add add) {
+      // A member that is added twice is one element.
+      DatabaseKey key = new DatabaseKey(call.database(), add.key());
+      return add.when() == RedisWrite.When.PRESENT
+          ? Optional.empty()
+          : Optional.of(new Push(key, Awaited.Kind.MEMBER, add.members().size(), false));
+    }
+    if (!(call instanceof GenericCommand generic && generic.has(CommandFlag.ENQUEUES))) {
+      return Optional.empty();
+    }
+    List<Bytes> arguments = generic.invocation().arguments();
+    DatabaseKey key = new DatabaseKey(call.database(), generic.keys().get(0));
+    return switch (Arguments.lower(arguments.get(0))) {
+      case "lpush", "rpush" ->
+          Optional.of(new Push(key, Awaited.Kind.ELEMENT, arguments.size() - 2, true));
+      case "xadd" -> Optional.of(new Push(key, Awaited.Kind.GROUP_ENTRY, 1, true));
+      default -> Optional.empty();
+    };
+  }
+
+  private Push plus(Push next) {
+    return kind == next.kind ? new Push(key, kind, elements + next.elements, certain) : doubted();
+  }
+
+  private Push doubted() {
+    return new Push(key, kind, elements, false);
+  }
+}
