@@ -6,6 +6,7 @@ import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadRun;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.process.FailureMessage;
+import io.raftwood.bench.servers.Distance;
 import io.raftwood.bench.servers.FloorPeer;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
@@ -134,7 +135,8 @@ public final class ColdCommand implements Callable<Integer> {
     Optional<Path> etcd = Software.etcd.installed();
     if (!alone && etcd.isPresent()) {
       begin = System.nanoTime();
-      try (Peer gateway = Software.etcd.start(etcd.get(), directory, Map.of()).get(0)) {
+      try (Peer gateway =
+          Software.etcd.start(etcd.get(), directory, Map.of(), Distance.NONE).get(0)) {
         turns.add(firstSeconds(gateway, begin));
       }
     } else if (!alone) {

@@ -6,6 +6,7 @@ import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.Distance;
 import io.raftwood.bench.servers.FloorPeer;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.ReportOptions;
@@ -47,6 +48,9 @@ import picocli.CommandLine.TypeConversionException;
     },
     sortOptions = false)
 public final class CompareCommand implements Callable<Integer> {
+  /** With more, an election's round trips come close to etcd's election timeout of a second. */
+  private static final Duration ROUND_TRIP_MAX = Duration.ofMillis(300);
+
   private final TlsServers tlsServers;
 
   @Spec private CommandSpec spec;
@@ -63,7 +67,8 @@ public final class CompareCommand implements Callable<Integer> {
         "mget, mset, hset, hgetall, zadd, zrange, set-get, zset-queue, list-queue, script:"
             + " what applications send to Redis;",
         "jobs-list, jobs-backlog, jobs-move, jobs-stream, jobs-script: each operation is a job"
-            + " from a producer to a worker"
+            + " from a producer to a worker;",
+        "jobs-lone: one job at a time, from one producer to one waiting worker"
       })
   private List<ComparedWorkload> workloads;
 
@@ -72,7 +77,8 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       description = {
         "any of etcd, zookeeper, redis (or Valkey), kvrocks, nats",
-        "(default: all; with --slow-disk kvrocks; with --other-build, --tls or --also-leader none)"
+        "(default: all; with --slow-disk kvrocks; with --distance etcd and redis;"
+            + " with --other-build, --tls or --also-leader none)"
       })
   private List<Software> software = new ArrayList<>();
 
@@ -120,6 +126,16 @@ public final class CompareCommand implements Callable<Integer> {
       description = "connect only to the leader, if there is one (default: to all nodes)")
   private boolean toLeader;
 
+  @Option(
+      names = "--distance",
+      paramLabel = "ROUND_TRIP",
+      defaultValue = "0ms",
+      converter = DurationConverter.class,
+      description =
+          "round-trip time between the servers of a store, such as 30ms; clients stay near."
+              + " For Raftwood, etcd and Redis, needs a C compiler")
+  private Duration roundTrip;
+
   @Mixin private ReportOptions output;
 
   /** Starts nodes with TLS by {@code tlsServers}. */
@@ -130,10 +146,14 @@ public final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     checkOptions();
+    if (!roundTrip.isZero()) {
+      checkDistance();
+    }
     PrintWriter err = spec.commandLine().getErr();
     try {
-      try (ScratchDirectory directory = output.scratch()) {
-        CompareReport report = measure(directory.path());
+      try (ScratchDirectory directory = output.scratch();
+          Distance distance = Distance.of(roundTrip, directory.path())) {
+        CompareReport report = measure(directory.path(), distance);
         PrintWriter out = spec.commandLine().getOut();
         out.println(output.json() ? report.toJson() : report.toTable());
         out.flush();
@@ -149,7 +169,8 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private CompareReport measure(Path directory) throws IOException, InterruptedException {
+  private CompareReport measure(Path directory, Distance distance)
+      throws IOException, InterruptedException {
     List<Peer> peers = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     List<String> absent = new ArrayList<>();
@@ -158,17 +179,17 @@ public final class CompareCommand implements Callable<Integer> {
         data.hasSlowDisk() ? Optional.of(SlowReads.compile(directory)) : Optional.empty();
     Map<String, String> environment = disk.map(SlowReads::environment).orElse(Map.of());
     try {
-      raftwood.start(directory, environment, tlsServers, peers);
+      raftwood.start(directory, environment, distance, tlsServers, peers);
       for (Software one : chosenSoftware()) {
         Optional<Path> program = one.installed();
         if (program.isPresent()) {
           progress.accept("starting " + one);
-          peers.addAll(one.start(program.get(), directory, environment));
+          peers.addAll(one.start(program.get(), directory, environment, distance));
         } else {
           absent.add(one.absence());
         }
       }
-      if (raftwood.hasFloors()) {
+      if (raftwood.hasFloors() && roundTrip.isZero()) {
         addFloors(peers);
       }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
@@ -191,7 +212,7 @@ public final class CompareCommand implements Callable<Integer> {
           alternate ? run.alternate(workloads, peers) : run.run(workloads, peers);
       disk.map(this::diskNote).ifPresent(notes::add);
       notes.addAll(CpuRatios.of(reports).notes(alternate));
-      return new CompareReport(reports, floors, notes);
+      return new CompareReport(reports, floors, roundTrip, notes);
     } finally {
       for (Peer peer : peers) {
         peer.close();
@@ -201,6 +222,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   private String loadNote() {
     return (toLeader ? "connections to the leader, " : "connections over all nodes, ")
+        + (roundTrip.isZero() ? "" : roundTrip.toMillis() + " ms round trip between servers, ")
         + (rate == 0 ? "closed loop, " : "open loop at " + rate + "/s, ")
         + data.keys
         + " keys, "
@@ -236,6 +258,9 @@ public final class CompareCommand implements Callable<Integer> {
     if (!software.isEmpty() || raftwood.isBesideItself()) {
       return software;
     }
+    if (!roundTrip.isZero()) {
+      return Stream.of(Software.values()).filter(Software::canBeDistant).toList();
+    }
     return data.hasSlowDisk() ? List.of(Software.kvrocks) : List.of(Software.values());
   }
 
@@ -257,6 +282,22 @@ public final class CompareCommand implements Callable<Integer> {
     Optional<String> objection = raftwood.objection(workloads, toLeader, data.hasSlowDisk());
     if (objection.isPresent()) {
       throw new ParameterException(spec.commandLine(), objection.get());
+    }
+  }
+
+  private void checkDistance() {
+    if (roundTrip.compareTo(ROUND_TRIP_MAX) > 0) {
+      throw new ParameterException(
+          spec.commandLine(), "--distance: at most " + ROUND_TRIP_MAX.toMillis() + "ms");
+    }
+    if (!software.stream().allMatch(Software::canBeDistant)) {
+      throw new ParameterException(
+          spec.commandLine(), "--distance delays no peer but etcd and redis");
+    }
+    if (!raftwood.canBeDistant() || data.hasSlowDisk()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--distance cannot be combined with --single-node, --tls or --slow-disk");
     }
   }
 

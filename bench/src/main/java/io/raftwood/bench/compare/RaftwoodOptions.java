@@ -1,6 +1,7 @@
 package io.raftwood.bench.compare;
 
 import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.Distance;
 import io.raftwood.bench.servers.LeaderPeer;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
@@ -61,6 +62,11 @@ final class RaftwoodOptions {
                     .map(file -> "--other-build: " + file + " is not executable"));
   }
 
+  /** Whether all its clusters have several nodes, and can be started at a {@link Distance}. */
+  boolean canBeDistant() {
+    return !singleNode && !tls;
+  }
+
   /** Whether Raftwood is compared with itself. */
   boolean isBesideItself() {
     return otherBuild.isPresent() || tls || alsoLeader;
@@ -73,10 +79,14 @@ final class RaftwoodOptions {
 
   /** Adds each to {@code peers} as soon as it runs, so that it is ended if a later one fails. */
   void start(
-      Path directory, Map<String, String> environment, TlsServers tlsServers, List<Peer> peers)
+      Path directory,
+      Map<String, String> environment,
+      Distance distance,
+      TlsServers tlsServers,
+      List<Peer> peers)
       throws IOException, InterruptedException {
     RaftwoodPeer.Setup setup =
-        new RaftwoodPeer.Setup(directory, singleNode ? 1 : NODES, environment);
+        new RaftwoodPeer.Setup(directory, singleNode ? 1 : NODES, environment, distance);
     Peer own = RaftwoodPeer.startThisBuild(setup, byRedis);
     peers.add(own);
     if (alsoLeader) {

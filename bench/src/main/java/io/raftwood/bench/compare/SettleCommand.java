@@ -5,6 +5,7 @@ import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.process.FailureMessage;
 import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.Distance;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
 import io.raftwood.bench.servers.ScratchDirectory;
@@ -100,7 +101,7 @@ public final class SettleCommand implements Callable<Integer> {
             0,
             true);
     progress.accept("starting raftwood");
-    RaftwoodPeer.Setup setup = new RaftwoodPeer.Setup(directory, 3, Map.of());
+    RaftwoodPeer.Setup setup = new RaftwoodPeer.Setup(directory, 3, Map.of(), Distance.NONE);
     long begin = System.nanoTime();
     try (Peer nodes =
         build.isPresent()

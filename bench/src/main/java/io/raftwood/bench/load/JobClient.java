@@ -42,7 +42,7 @@ final class JobClient {
   void submit(String job) throws IOException {
     ask(
         switch (queue) {
-          case LIST, BACKLOG, MOVE -> "LPUSH jobs " + job;
+          case LIST, LONE, BACKLOG, MOVE -> "LPUSH jobs " + job;
           case STREAM -> "XADD events MAXLEN ~ 100000 * job " + job;
           case SCRIPT -> script("add", job);
         });
@@ -53,7 +53,7 @@ final class JobClient {
     List<String> taken =
         ask(
             switch (queue) {
-              case LIST, BACKLOG -> "BRPOP urgent jobs 2";
+              case LIST, LONE, BACKLOG -> "BRPOP urgent jobs 2";
               case MOVE -> "BLMOVE jobs running:" + name + " RIGHT LEFT 2";
               case STREAM ->
                   "XREADGROUP GROUP workers " + name + " COUNT 1 BLOCK 2000 STREAMS events >";

@@ -4,7 +4,9 @@ package io.raftwood.bench.load;
 public enum JobLoad {
   /** {@code LPUSH} to workers that wait in {@code BRPOP}. */
   LIST(4, 20),
-  /** The same, but the workers begin when all jobs of a batch have been pushed. */
+  /** One job at a time, to one worker that waits in {@code BRPOP}. */
+  LONE(1, 1),
+  /** Like {@link #LIST}, but the workers begin when all jobs of a batch have been pushed. */
   BACKLOG(20, 20),
   /** {@code BLMOVE} to a list of the worker, and {@code LREM} when the job is done. */
   MOVE(4, 20),

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends batches of jobs through a {@link JobLoad} until a plan's time is over. Each batch is
@@ -35,6 +36,7 @@ public final class JobRun {
   private final List<JobClient> clients = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final CompletionService<Void> tasks = new ExecutorCompletionService<>(threads);
+  private long loneJobNanos;
 
   /** A client's part in one job. */
   private interface Step {
@@ -79,19 +81,38 @@ public final class JobRun {
   private LoadStatistics batches(Duration time) throws IOException, InterruptedException {
     LoadStatistics statistics = new LoadStatistics();
     String payload = "x".repeat(plan.workload().shape().valueBytes());
-    int awaitedFirst = queue == JobLoad.BACKLOG ? queue.producers : 0;
+    Step submit = client -> client.submit(System.nanoTime() + ":" + payload);
     long start = System.nanoTime();
+    Step work = client -> work(client, statistics, start);
     for (long now = start; now - start < time.toNanos(); now = System.nanoTime()) {
-      share(
-          clients.subList(0, queue.producers),
-          client -> client.submit(System.nanoTime() + ":" + payload));
-      await(awaitedFirst);
-      share(
-          clients.subList(queue.producers, clients.size()),
-          client -> work(client, statistics, start));
-      await(clients.size() - awaitedFirst);
+      if (queue == JobLoad.LONE) {
+        loneJob(submit, work);
+      } else {
+        batch(submit, work);
+      }
     }
     return statistics;
+  }
+
+  private void batch(Step submit, Step work) throws IOException, InterruptedException {
+    int awaitedFirst = queue == JobLoad.BACKLOG ? queue.producers : 0;
+    share(clients.subList(0, queue.producers), BATCH, submit);
+    await(awaitedFirst);
+    share(clients.subList(queue.producers, clients.size()), BATCH, work);
+    await(clients.size() - awaitedFirst);
+  }
+
+  /**
+   * No reply says that a pop has begun to wait, and asking would cost the servers CPU. So the push
+   * leaves it twice the time of the previous job, which grows with the distance between the nodes.
+   */
+  private void loneJob(Step submit, Step work) throws IOException, InterruptedException {
+    share(clients.subList(1, 2), 1, work);
+    LockSupport.parkNanos(2 * loneJobNanos);
+    long start = System.nanoTime();
+    submit.run(clients.get(0));
+    await(1);
+    loneJobNanos = System.nanoTime() - start;
   }
 
   private static void work(JobClient client, LoadStatistics statistics, long start)
@@ -108,8 +129,8 @@ public final class JobRun {
   }
 
   /** Starts a task for each of {@code some}; together they run {@code step} once for each job. */
-  private void share(List<JobClient> some, Step step) {
-    AtomicInteger left = new AtomicInteger(BATCH);
+  private void share(List<JobClient> some, int jobs, Step step) {
+    AtomicInteger left = new AtomicInteger(jobs);
     for (JobClient client : some) {
       var unused =
           tasks.submit(

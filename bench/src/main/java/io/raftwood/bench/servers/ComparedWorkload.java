@@ -64,6 +64,9 @@ public enum ComparedWorkload {
   /** See {@link JobLoad#LIST}. */
   JOBS_LIST,
 
+  /** See {@link JobLoad#LONE}. */
+  JOBS_LONE,
+
   /** See {@link JobLoad#BACKLOG}. */
   JOBS_BACKLOG,
 
@@ -115,6 +118,7 @@ public enum ComparedWorkload {
   public Optional<JobLoad> jobLoad() {
     return switch (this) {
       case JOBS_LIST -> Optional.of(JobLoad.LIST);
+      case JOBS_LONE -> Optional.of(JobLoad.LONE);
       case JOBS_BACKLOG -> Optional.of(JobLoad.BACKLOG);
       case JOBS_MOVE -> Optional.of(JobLoad.MOVE);
       case JOBS_STREAM -> Optional.of(JobLoad.STREAM);

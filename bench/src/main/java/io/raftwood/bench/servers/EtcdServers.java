@@ -4,6 +4,7 @@ import io.raftwood.bench.wire.Dialect;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +36,13 @@ final class EtcdServers {
   static List<Peer> start(Path program, Path directory, ServerGroup servers)
       throws IOException, InterruptedException {
     int firstPort = FreePorts.consecutive(2 * MEMBERS);
+    List<String> advertised = new ArrayList<>();
+    for (int member = 0; member < MEMBERS; member++) {
+      advertised.add(url(servers.advertised(firstPort + MEMBERS + member)));
+    }
     String all =
         IntStream.range(0, MEMBERS)
-            .mapToObj(member -> "m" + member + "=" + url(firstPort + MEMBERS + member))
+            .mapToObj(member -> "m" + member + "=" + advertised.get(member))
             .collect(Collectors.joining(","));
     for (int member = 0; member < MEMBERS; member++) {
       String client = url(firstPort + member);
@@ -50,7 +55,7 @@ final class EtcdServers {
               "--listen-client-urls=" + client,
               "--advertise-client-urls=" + client,
               "--listen-peer-urls=" + peer,
-              "--initial-advertise-peer-urls=" + peer,
+              "--initial-advertise-peer-urls=" + advertised.get(member),
               "--initial-cluster=" + all,
               "--logger=zap"),
           directory.resolve("etcd-m" + member + ".log"));

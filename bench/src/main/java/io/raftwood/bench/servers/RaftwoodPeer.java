@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,15 +27,18 @@ public final class RaftwoodPeer implements Peer {
    * Where and how a cluster runs.
    *
    * @param environment variables that its nodes get beside those of this process
+   * @param distance between its nodes
    */
-  public record Setup(Path directory, int nodes, Map<String, String> environment) {}
+  public record Setup(
+      Path directory, int nodes, Map<String, String> environment, Distance distance) {}
 
   private RaftwoodPeer(String name, List<String> program, Setup setup) throws IOException {
     this.name = name;
     this.program = program;
     this.data = setup.directory().resolve(name);
-    this.environment = setup.environment();
     this.endpoints = FreePorts.endpoints(FreePorts.consecutive(3 * setup.nodes()), setup.nodes());
+    this.environment = new HashMap<>(setup.environment());
+    environment.putAll(setup.distance().environment(firstPort(1), setup.nodes()));
     this.end = EndWithProgram.processes(() -> processes().pids());
   }
 
@@ -45,7 +49,7 @@ public final class RaftwoodPeer implements Peer {
    */
   public static RaftwoodPeer start(Path directory, int nodes, int groups)
       throws IOException, InterruptedException {
-    return start(new Setup(directory, nodes, Map.of()), groups);
+    return start(new Setup(directory, nodes, Map.of(), Distance.NONE), groups);
   }
 
   private static RaftwoodPeer start(Setup setup, int groups)

@@ -27,7 +27,7 @@ final class RedisServers {
     int port = FreePorts.consecutive(1 + REPLICAS);
     String name = program.getFileName().toString().replace("-server", "");
     start(program, port, directory.resolve(name + "-primary"), List.of(), servers);
-    List<String> follows = List.of("--replicaof", "127.0.0.1 " + port);
+    List<String> follows = List.of("--replicaof", "127.0.0.1 " + servers.advertised(port));
     for (int i = 1; i <= REPLICAS; i++) {
       start(program, port + i, directory.resolve(name + "-replica" + i), follows, servers);
     }

@@ -20,9 +20,11 @@ final class ServerGroup implements AutoCloseable {
   private final List<Process> members = new CopyOnWriteArrayList<>();
   private final EndWithProgram end = EndWithProgram.processes(this::pids);
   private final Map<String, String> environment;
+  private final Distance distance;
 
-  ServerGroup(Map<String, String> environment) {
+  ServerGroup(Map<String, String> environment, Distance distance) {
     this.environment = environment;
+    this.distance = distance;
   }
 
   /** The first of {@code names} that is a program on the path. */
@@ -42,9 +44,9 @@ final class ServerGroup implements AutoCloseable {
   }
 
   /** What {@code start} makes of a new group; no process is left when it fails. */
-  static List<Peer> started(Map<String, String> environment, Start start)
+  static List<Peer> started(Map<String, String> environment, Distance distance, Start start)
       throws IOException, InterruptedException {
-    ServerGroup servers = new ServerGroup(environment);
+    ServerGroup servers = new ServerGroup(environment, distance);
     try {
       return start.peers(servers);
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -76,6 +78,11 @@ final class ServerGroup implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);
     return builder;
+  }
+
+  /** The port at which the other members reach the one that listens on {@code port}. */
+  int advertised(int port) throws IOException {
+    return distance.across(port);
   }
 
   ServerProcesses processes() {

@@ -86,6 +86,11 @@ public enum Software {
     return this + ": absent (" + installation + ")";
   }
 
+  /** Whether its servers can be started at a {@link Distance} from each other. */
+  public boolean canBeDistant() {
+    return this == etcd || this == redis;
+  }
+
   /** Its program, if it is here. */
   public abstract Optional<Path> installed();
 
@@ -99,8 +104,10 @@ public enum Software {
       throws IOException, InterruptedException;
 
   /** Like {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
-  public List<Peer> start(Path program, Path directory, Map<String, String> environment)
+  public List<Peer> start(
+      Path program, Path directory, Map<String, String> environment, Distance distance)
       throws IOException, InterruptedException {
-    return ServerGroup.started(environment, servers -> start(program, directory, servers));
+    return ServerGroup.started(
+        environment, distance, servers -> start(program, directory, servers));
   }
 }

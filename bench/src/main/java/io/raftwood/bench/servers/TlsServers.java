@@ -35,7 +35,7 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
   /** Starts them in {@code directory}; nothing is left when that fails. */
   public List<Peer> start(Path directory) throws IOException, InterruptedException {
     return ServerGroup.started(
-        Map.of(), servers -> start(directory.resolve("raftwood-tls"), servers));
+        Map.of(), Distance.NONE, servers -> start(directory.resolve("raftwood-tls"), servers));
   }
 
   private List<Peer> start(Path files, ServerGroup servers)

@@ -3,6 +3,7 @@ package io.raftwood.bench.watch;
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.process.FailureMessage;
+import io.raftwood.bench.servers.Distance;
 import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.servers.RaftwoodPeer;
 import io.raftwood.bench.servers.ScratchDirectory;
@@ -124,7 +125,7 @@ public final class WatchCommand implements Callable<Integer> {
       peers.add(RaftwoodPeer.start(directory, 3, 1));
       Optional<Path> etcd = Software.etcd.installed();
       if (!alone && etcd.isPresent()) {
-        peers.addAll(Software.etcd.start(etcd.get(), directory, Map.of()));
+        peers.addAll(Software.etcd.start(etcd.get(), directory, Map.of(), Distance.NONE));
       }
       if (!output.json()) {
         say(progress, WatchStats.head());

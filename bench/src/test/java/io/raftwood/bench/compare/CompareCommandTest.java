@@ -55,7 +55,7 @@ class CompareCommandTest {
               new CompareRun.Cell(ComparedWorkload.GET_PLAIN, "one", 2),
               new CompareRun.Cell(ComparedWorkload.GET_PLAIN, "two", 2));
       assertThat(reports.values()).allMatch(rounds -> rounds.size() == 2);
-      CompareReport report = new CompareReport(reports, FLOORS, List.of("a note"));
+      CompareReport report = new CompareReport(reports, FLOORS, Duration.ZERO, List.of("a note"));
       assertThat(report.toTable().lines())
           .hasSize(11)
           .anyMatch(line -> line.matches("get-plain +two +2 +[0-9]+ \\([0-9]+\\.\\.[0-9]+\\).* 0"))
@@ -64,6 +64,12 @@ class CompareCommandTest {
           .contains("<h2>put</h2>", "<td>two</td><td>2</td>", "p99 latency by throughput", "a note")
           .doesNotContain("src=", "href=", "<script");
       assertThat(report.toJson()).contains("\"workload\":\"get-plain\"", "\"notes\":\"a note\"");
+
+      CompareReport distant = new CompareReport(reports, FLOORS, Duration.ofMillis(30), List.of());
+      assertThat(distant.toTable())
+          .contains("ERRORS  p50 ROUND TRIPS")
+          .containsPattern("(?m)^put +one +1 .* 0  [0-9.]+ \\([0-9.]+\\)$");
+      assertThat(distant.toJson()).contains("\"round_trip_ms\":30");
     }
   }
 
@@ -85,7 +91,7 @@ class CompareCommandTest {
               "put-range of one, round 1",
               "put of one, round 2",
               "put-range of one, round 2");
-      assertThat(new CompareReport(reports, FLOORS, List.of()).toJson())
+      assertThat(new CompareReport(reports, FLOORS, Duration.ZERO, List.of()).toJson())
           .contains("\"mix\":\"100 % put\"", "\"mix\":\"put-range\"");
     }
   }
@@ -179,6 +185,11 @@ class CompareCommandTest {
     "--tls --single-node, cannot be combined",
     "--tls --slow-disk=1ms, cannot be combined",
     "--peers=etcd --slow-disk=1ms, no peer but kvrocks",
+    "--distance=1s, at most 300ms",
+    "--distance=30ms --peers=nats, no peer but etcd and redis",
+    "--distance=30ms --single-node, --distance cannot be combined",
+    "--distance=30ms --tls, --distance cannot be combined",
+    "--distance=30ms --slow-disk=1ms, --distance cannot be combined",
     "--tls --redis, leave out --redis"
   })
   void whatCannotBeMeasuredIsRefusedAtOnce(String options, String reason) {

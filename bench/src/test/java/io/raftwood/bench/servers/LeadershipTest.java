@@ -53,6 +53,6 @@ class LeadershipTest {
         List.of(servers).stream().map(LoopbackServer::address).toList(),
         dialect,
         Map.of(),
-        new ServerGroup(Map.of()));
+        new ServerGroup(Map.of(), Distance.NONE));
   }
 }
