@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,10 @@ import java.util.stream.Stream;
  * @param certain whether they are there afterwards unless the request fails
  */
 record Push(DatabaseKey key, Awaited.Kind kind, int elements, boolean certain) {
+  private static final Pattern KEEPING_XADD = Pattern.compile("(maxlen ([~=] )?[1-9]\\d* )?\\* ");
+  private static final int HEAD_WORDS = 4;
+  private static final int WORD_BYTES_MAX = 20;
+
   /** The pushes of {@code commands}, which are applied together, to the {@code awaited} keys. */
   static List<Push> of(List<RedisCommand> commands, Predicate<DatabaseKey> awaited) {
     if (!mayFill(commands)) {
@@ -42,10 +48,17 @@ record Push(DatabaseKey key, Awaited.Kind kind, int elements, boolean certain) {
         .filter(call -> call.writes() && of(call).isEmpty())
         .flatMap(call -> Footprint.of(call).keys().stream())
         .forEach(key -> pushes.computeIfPresent(key, (same, push) -> push.doubted()));
-    boolean watches =
-        commands.stream()
-            .anyMatch(one -> one instanceof RedisTransaction calls && !calls.watched().isEmpty());
-    return pushes.values().stream().map(push -> watches ? push.doubted() : push).toList();
+    boolean doubtful =
+        commands.stream().anyMatch(Push::watches) || calls(commands).anyMatch(Push::writesAnyKey);
+    return pushes.values().stream().map(push -> doubtful ? push.doubted() : push).toList();
+  }
+
+  private static boolean watches(RedisCommand command) {
+    return command instanceof RedisTransaction calls && !calls.watched().isEmpty();
+  }
+
+  private static boolean writesAnyKey(RedisCommand call) {
+    return call.writes() && (call.has(CommandFlag.SCRIPT) || call.has(CommandFlag.ALL_KEYS));
   }
 
   /** All that other writes pay while a client waits. */
@@ -82,13 +95,27 @@ record Push(DatabaseKey key, Awaited.Kind kind, int elements, boolean certain) {
     return switch (Arguments.lower(arguments.get(0))) {
       case "lpush", "rpush" ->
           Optional.of(new Push(key, Awaited.Kind.ELEMENT, arguments.size() - 2, true));
-      case "xadd" -> Optional.of(new Push(key, Awaited.Kind.GROUP_ENTRY, 1, true));
+      case "xadd" -> Optional.of(new Push(key, Awaited.Kind.GROUP_ENTRY, 1, keepsEntry(arguments)));
       default -> Optional.empty();
     };
   }
 
+  /** An {@code XADD} with an ID may be refused, and one that trims may remove its own entry. */
+  private static boolean keepsEntry(List<Bytes> xadd) {
+    String head =
+        xadd.stream()
+            .skip(2)
+            .limit(HEAD_WORDS)
+            .takeWhile(word -> word.length() <= WORD_BYTES_MAX)
+            .map(Arguments::lower)
+            .collect(Collectors.joining(" ", "", " "));
+    return KEEPING_XADD.matcher(head).lookingAt();
+  }
+
   private Push plus(Push next) {
-    return kind == next.kind ? new Push(key, kind, elements + next.elements, certain) : doubted();
+    return kind == next.kind
+        ? new Push(key, kind, elements + next.elements, certain && next.certain)
+        : doubted();
   }
 
   private Push doubted() {

@@ -23,6 +23,12 @@ class PushTest {
       value = {
         "lpush q a b; rpush q c; sadd queues q; rpush other d | ELEMENT 3 true",
         "xadd q maxlen ~ 9 * f v                              | GROUP_ENTRY 1 true",
+        "xadd q * f v                                         | GROUP_ENTRY 1 true",
+        "xadd q 1-1 f *                                       | GROUP_ENTRY 1 false",
+        "xadd q MAXLEN 0 * f v                                | GROUP_ENTRY 1 false",
+        "xadd q nomkstream * f v                              | GROUP_ENTRY 1 false",
+        "xadd q * f v; xadd q 1-1 f v                         | GROUP_ENTRY 2 false",
+        "rpush q a; eval return 0                             | ELEMENT 1 false",
         "rpush q a; llen q                                    | ELEMENT 1 true",
         "rpush q a; lpop q                                    | ELEMENT 1 false",
         "rpush q a; zadd q 1 m                                | ELEMENT 1 false",
@@ -42,6 +48,14 @@ class PushTest {
 
     assertThat(pushes(List.of(new RedisTransaction(watched, parse("rpush q a")))))
         .isEqualTo("ELEMENT 1 false");
+  }
+
+  @Test
+  void aFlushUndoesThePush() {
+    RedisCommand flush = CommandTable.listingWithin(List.of(Bytes.utf8("flushdb")), 3);
+    List<RedisCommand> calls = List.of(parse("rpush q a").get(0), flush);
+
+    assertThat(pushes(List.of(new RedisTransaction(Map.of(), calls)))).isEqualTo("ELEMENT 1 false");
   }
 
   private static List<RedisCommand> parse(String calls) {
