@@ -122,8 +122,8 @@ final class BackupSave {
       // Today's limit may be the mistake that is to be undone: a restore would evict the keys
       // again.
       new SavedLimits(session).save(facts);
-      new SavedJsonSwitch(session).save(facts);
     }
+    new SavedJsonSwitch(session).save(facts);
     return facts;
   }
 

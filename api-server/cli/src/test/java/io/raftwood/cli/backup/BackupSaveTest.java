@@ -189,6 +189,7 @@ class BackupSaveTest {
     oldest = 0;
     assertThat(saveAt("data-1=7", 1).err()).contains("outside the history of data-1");
     assertThat(saveAt("data-0=7", 0).err()).contains("warning: data-1", "as of now");
+    assertThat(manifest().getBooleanValue("json")).as("a restore needs it").isTrue();
     assertThat(manifest().getJSONArray("parts")).hasSize(4);
   }
 
@@ -267,7 +268,7 @@ class BackupSaveTest {
           views.stream().collect(Collectors.toMap(view -> view.get("group"), view -> revision));
       case "open" -> views;
       case "databases" -> Map.of("databases", List.of());
-      case "json" -> Map.of("on", false);
+      case "json" -> Map.of("on", true);
       case "begin" -> views.get(Integer.parseInt(query.replace("group=data-", "")));
       case "history" -> history();
       case "replay" -> replay(query.replaceFirst(".*group=", ""));
