@@ -55,9 +55,9 @@ app.kubernetes.io/component: node
 {{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.][1-9]" }}true{{ end }}
 {{- end }}
 
-{{/* The same for release 1.3. */}}
+{{/* The same for release 1.3. A digest alone may be that of 1.2.0, which a former chart has installed. */}}
 {{- define "raftwood.since13" -}}
-{{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.]([3-9]|[1-9][0-9])" }}true{{ end }}
+{{ if coalesce .Values.image.version .Values.image.tag .Values.image.digest .Chart.AppVersion | regexMatch "^v?1[.]([3-9]|[1-9][0-9])" }}true{{ end }}
 {{- end }}
 
 {{/* Empty without a user for applications. Who brings the admin's Secret may be unable to keep a generated one. */}}
