@@ -103,6 +103,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     clock.observe(state.applied().clockMillis());
     BatchDelay.Alarm alarm = runtime.alarm();
     GroupDistance distance = new GroupDistance(runtime.transport());
+    BatchDelay delay = BatchDelay.ofAll(System::nanoTime, alarm, distance);
     proposals =
         new ProposalQueue(
             spec.group(),
@@ -111,7 +112,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             state.memory(),
             clock,
             this::append,
-            BatchDelay.ofAll(System::nanoTime, alarm, distance));
+            delay);
     WallClocks walls =
         new WallClocks(
             runtime.transport(),
@@ -123,7 +124,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     role = new ReplicaRole(spec, state, clock, time);
     costs = new CommandCosts(new CommandKinds(spec.machines())::of, System::nanoTime);
     gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.space().group());
-    var hooks = new JRaftNodeHandle.Hooks(proposals::largeEntryWritten, contained);
+    var hooks = new JRaftNodeHandle.Hooks(delay.logLag(), proposals::largeEntryWritten, contained);
     handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease, hooks);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm, distance);

@@ -12,6 +12,7 @@ import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
 import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.queue.LeaderLease;
+import io.raftwood.raft.queue.LogLag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class JRaftNodeHandle {
   private volatile long snapshotIndex;
 
   /** What has to be connected before the first entry is written or applied. */
-  record Hooks(Runnable largeEntryWritten, ContainedExceptions contained) {}
+  record Hooks(LogLag logLag, Runnable largeEntryWritten, ContainedExceptions contained) {}
 
   private JRaftNodeHandle(
       JRaftRuntime runtime,
@@ -69,7 +70,7 @@ final class JRaftNodeHandle {
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime, incoming);
-    factory.onLargeEntryWritten(hooks.largeEntryWritten);
+    factory.onWritten(hooks.logLag::written, hooks.largeEntryWritten);
     history = openHistory(spec, state, files, factory, hooks.contained);
     node.start(
         factory.options(

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -24,11 +25,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** JRaft's options: a synced log, bounded memory, timers that all groups of the node share. */
 final class NodeOptionsFactory {
   private static final int DISRUPTOR_SLOTS = 1024;
   private static final long LOG_BYTES_IN_MEMORY = 64L << 20;
+
+  /** What one sync of the log takes: with less, a leader's slow disk would fall behind sooner. */
+  private static final int BYTES_PER_SYNC = 1 << 20;
+
   private static final int READ_INDEX_LAG_MAX = 10_000;
 
   /** One for each entry in flight; {@link AppendLimits} bounds their bytes. */
@@ -46,6 +52,7 @@ final class NodeOptionsFactory {
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
   private volatile PatchedLog mended;
   private Consumer<DurableLogStorage> onLogCreated = storage -> {};
+  private volatile LongConsumer onWritten = index -> {};
   private volatile Runnable onLargeEntryWritten = () -> {};
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
@@ -66,9 +73,10 @@ final class NodeOptionsFactory {
     return mended.load(index, log.get()::load);
   }
 
-  /** Runs {@code task} on the log's thread whenever a large entry has been written. */
-  void onLargeEntryWritten(Runnable task) {
-    onLargeEntryWritten = task;
+  /** What the log's thread calls with the last index of each write, and for each large entry. */
+  void onWritten(LongConsumer lastIndex, Runnable largeEntry) {
+    onWritten = lastIndex;
+    onLargeEntryWritten = largeEntry;
   }
 
   /** Hands the log storage to {@code task} before it is opened. */
@@ -77,7 +85,9 @@ final class NodeOptionsFactory {
   }
 
   private void written(List<LogEntry> entries) {
-    mended.written(entries.get(entries.size() - 1).getId());
+    LogId last = entries.get(entries.size() - 1).getId();
+    mended.written(last);
+    onWritten.accept(last.getIndex());
     entries.stream().filter(LargeEntries::isLarge).forEach(large -> onLargeEntryWritten.run());
   }
 
@@ -130,6 +140,7 @@ final class NodeOptionsFactory {
     options.setEnableLogEntryChecksum(false);
     options.setDisruptorBufferSize(DISRUPTOR_SLOTS);
     options.setMaxLogsInMemoryBytes(LOG_BYTES_IN_MEMORY);
+    options.setMaxAppendBufferSize(BYTES_PER_SYNC);
     options.setMaxReadIndexLag(READ_INDEX_LAG_MAX);
     options.setMaxReplicatorInflightMsgs(INFLIGHT_APPENDS);
     return options;

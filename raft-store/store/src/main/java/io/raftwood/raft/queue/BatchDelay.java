@@ -33,6 +33,7 @@ public final class BatchDelay {
   private final boolean waitsForStrangers;
   private final long nanosMax;
   private final Overlap overlap;
+  private final LogLag logLag;
   private final DelayCredit credit = new DelayCredit();
 
   private int trust = TRUST_AT_FIRST;
@@ -64,6 +65,7 @@ public final class BatchDelay {
     this.waitsForStrangers = waitsForStrangers;
     this.nanosMax = nanosMax;
     overlap = new Overlap(distanceNanos, nanoClock.getAsLong());
+    logLag = new LogLag(nanoClock.getAsLong());
   }
 
   /**
@@ -95,6 +97,11 @@ public final class BatchDelay {
   /** Whether a batch need not wait for those in flight, but only until it is {@link #complete}. */
   public boolean overlaps() {
     return overlap.isOn();
+  }
+
+  /** What delays log entries while this replica's disk is behind. */
+  public LogLag logLag() {
+    return logLag;
   }
 
   /** The clock by which a batch's round trip is measured. */
@@ -159,6 +166,9 @@ public final class BatchDelay {
    */
   public synchronized boolean complete(int requests, Runnable retry) {
     alarm.release();
+    if (holdsUntil(logLag.pauseEndsNanos(), retry)) {
+      return false;
+    }
     if (overlaps()) {
       return isSpaced(retry);
     }
@@ -178,11 +188,14 @@ public final class BatchDelay {
   }
 
   private boolean isSpaced(Runnable retry) {
-    long now = now();
-    if (overlap.gapEndsNanos() - now > 0 && alarm.holdUntil(overlap.gapEndsNanos(), retry)) {
+    if (holdsUntil(overlap.gapEndsNanos(), retry)) {
       return false;
     }
-    overlap.leaves(now);
+    overlap.leaves(now());
     return true;
+  }
+
+  private boolean holdsUntil(long atNanos, Runnable retry) {
+    return atNanos - now() > 0 && alarm.holdUntil(atNanos, retry);
   }
 }

@@ -435,6 +435,7 @@ public final class ProposalQueue {
       if (!overtakes) {
         turns.oldestApplied(sentNanos);
       }
+      delay.logLag().applied(index, delay.now());
       if (finish()) {
         for (int i = 0; i < batch.size(); i++) {
           if (results.get(i).equals(Committed.MOVED)) {

@@ -30,6 +30,7 @@ class EntryOverlapTest {
       new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparing(Event::number));
   private final RecordingSink sink = new RecordingSink(outcome -> replyLater());
   private final SplittableRandom random = new SplittableRandom(1);
+  private final BatchDelay delay = BatchDelay.ofAll(() -> this.now, this::at, () -> this.distance);
   private ProposalQueue queue = queue(ProposalSettings.ENTRIES_IN_FLIGHT_MAX);
   private long now;
   private long scheduled;
@@ -107,6 +108,24 @@ class EntryOverlapTest {
 
     // An eighth of them meet the other's entry in flight.
     assertThat(lateWrites).isLessThan(writes / 6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1000, 0", "20, 1000, 0", "20, 3000, 0", "200, 1000, 4"})
+  void aLeaderWithSlowSyncsStaysWithinTheQueueOfItsLog(int clients, int syncMillis, int farMillis) {
+    distance = farMillis * MILLI;
+    journey = distance + MILLI;
+    IntStream.range(0, clients).forEach(client -> repeat(clients * MILLI));
+    int written = 0;
+    for (int sync = 0; sync < 20; sync++) {
+      delay.logLag().written(written);
+      int taken = Math.min(256, sink.sent.size() - written);
+      run(syncMillis * MILLI);
+      assertThat(sink.sent.size() - written).isLessThan(700);
+      written += taken;
+    }
+
+    assertThat(written).as("entries go on leaving").isGreaterThan(20 * 128);
   }
 
   @Test
@@ -198,6 +217,6 @@ class EntryOverlapTest {
         new WorkingMemory(8 << 20, 1),
         new ClusterClock(() -> 0, () -> 1_000),
         sink,
-        BatchDelay.ofAll(() -> now, this::at, () -> distance));
+        delay);
   }
 }
