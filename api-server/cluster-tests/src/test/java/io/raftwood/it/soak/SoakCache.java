@@ -2,9 +2,13 @@ package io.raftwood.it.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import java.io.IOException;
 
-/** Ever new pages without a TTL in a database that evicts. A page may be gone, but never wrong. */
+/**
+ * Ever new pages without a TTL in a database that evicts: strings, hashes and JSON documents. A
+ * page may be gone, but never wrong.
+ */
 final class SoakCache implements SoakLoad {
   static final double RATE = SoakPlan.rate(1);
 
@@ -28,18 +32,36 @@ final class SoakCache implements SoakLoad {
 
   @Override
   public void step() throws IOException {
-    client.pipeline(
-        written,
-        PAGES_PER_STEP,
-        page -> SoakRegisters.RedisKeys.set(page, SoakClient.value(page, PAGE_BYTES)));
+    client.pipeline(written, PAGES_PER_STEP, SoakCache::set);
     int page = Math.max(0, written - PAGES_MAX / 4);
     written += PAGES_PER_STEP;
-    for (String reply : client.pipeline(page, PAGES_PER_STEP, SoakRegisters.RedisKeys::get)) {
+    for (String reply : client.pipeline(page, PAGES_PER_STEP, SoakCache::get)) {
       String found = SoakClient.text(reply);
-      assertThat(found).as("page %d", page).isIn("", SoakClient.value(page, PAGE_BYTES));
+      assertThat(found).as("page %d", page).isIn("", content(page));
       hits += found.isEmpty() ? 0 : 1;
       page++;
     }
+  }
+
+  private static boolean isDocument(int page) {
+    return page % 3 == 0;
+  }
+
+  private static String content(int page) {
+    String text = SoakClient.value(page, PAGE_BYTES);
+    return isDocument(page) ? "{\"page\":%d,\"parts\":[\"%s\"]}".formatted(page, text) : text;
+  }
+
+  private static String set(int page) {
+    return isDocument(page)
+        ? RespClient.request("JSON.SET", "document:" + page, "$", content(page))
+        : SoakRegisters.RedisKeys.set(page, content(page));
+  }
+
+  private static String get(int page) {
+    return isDocument(page)
+        ? RespClient.request("JSON.GET", "document:" + page)
+        : SoakRegisters.RedisKeys.get(page);
   }
 
   @Override

@@ -132,7 +132,7 @@ final class SoakClient implements Closeable {
     List<String> replies = new ArrayList<>();
     while (replies.size() < requests.size()) {
       String reply = client.reply();
-      if (TRANSIENT.stream().anyMatch(reply::startsWith)) {
+      if (isTransient(reply)) {
         throw new IOException(reply.strip());
       }
       assertThat(reply).doesNotStartWith("-");
@@ -141,8 +141,13 @@ final class SoakClient implements Closeable {
     return replies;
   }
 
+  /** Whether a fault explains this Redis reply. */
+  static boolean isTransient(String reply) {
+    return TRANSIENT.stream().anyMatch(reply::startsWith);
+  }
+
   private int nextNode() {
-    return calls++ / CALLS_PER_TURN % SoakCluster.NODES;
+    return calls++ / CALLS_PER_TURN % cluster.members;
   }
 
   private void leave(int node) throws IOException {

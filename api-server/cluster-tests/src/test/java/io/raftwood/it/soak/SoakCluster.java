@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.TlsAddress;
+import io.raftwood.bench.torture.machine.CallFaults;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.it.CliProcess;
@@ -32,16 +33,26 @@ import javax.net.ssl.SSLContext;
 
 /** The nodes of a soak test, and the addresses and passwords of their clients. */
 final class SoakCluster implements AutoCloseable {
-  static final int NODES = 3;
+  /** The nodes that begin as the previous release. */
+  static final int FOUNDERS = 3;
+
+  static final int NODES = 4;
 
   /** Never restarted after its upgrade, and the preferred leader of {@code data-0}. */
   static final int SURVIVOR = 0;
+
+  /** The preferred leader of {@code data-1}. */
+  static final int LEADER = 1;
+
+  /** They share a zone. One has its replicas, and the other is the spare that heals it. */
+  static final List<Integer> TWINS = List.of(2, 3);
 
   static final String USER = "shop";
   static final String FIRST_PASSWORD = "secret";
   static final String ADMIN = "admin:" + FIRST_PASSWORD;
 
-  private static final String HOST = "127.0.0.1";
+  static final String HOST = "127.0.0.1";
+  private static final List<String> ZONES = List.of("a", "b", "c", "c");
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /** Resident memory depends on these, so they are the launcher's. */
@@ -57,19 +68,25 @@ final class SoakCluster implements AutoCloseable {
   final List<Integer> httpsPorts = FreePorts.take(NODES);
   final List<Integer> redisPorts = FreePorts.take(NODES);
   final List<Integer> sentinelPorts = FreePorts.take(NODES);
+  final List<Integer> clusterPorts = FreePorts.take(NODES);
   final Path ca = TestCertificates.node("n1").ca();
   final ProcessCluster nodes;
 
   /** That of {@link #USER}. */
   volatile String password = FIRST_PASSWORD;
 
-  private final Path passwordFile;
-  private final SSLContext tls =
-      ClientContext.of(Optional.of(ca), Optional.empty(), Optional.empty());
+  /** The nodes that have joined are the first so many. */
+  volatile int members = FOUNDERS;
 
-  /** Starts all nodes with the program {@code former}. */
+  final SSLContext tls = ClientContext.of(Optional.of(ca), Optional.empty(), Optional.empty());
+
+  private final Path passwordFile;
+  private final CallFaults faults;
+
+  /** Starts the founders with the program {@code former}. */
   SoakCluster(Path directory, List<String> former) throws IOException {
     passwordFile = Files.writeString(directory.resolve("admin.password"), FIRST_PASSWORD);
+    faults = CallFaults.compile(directory);
     ClusterSpec spec =
         ClusterSpec.calm()
             .withDataGroups(2)
@@ -85,7 +102,7 @@ final class SoakCluster implements AutoCloseable {
             .with("watch.memory", "1MiB")
             .with("raft.snapshot-interval", SoakPlan.part(24, 30).toSeconds() + "s")
             .with("raft.snapshot-log-margin", "0");
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < FOUNDERS; node++) {
       spec = spec.withEnvironment(node, environment(node));
     }
     boolean optimized = Boolean.parseBoolean(TestSettings.text("optimized", "false"));
@@ -94,6 +111,7 @@ final class SoakCluster implements AutoCloseable {
         ProcessCluster.start(
             optimized ? spec.fullyOptimized() : spec, directory, withFlags(former));
     nodes.install(present);
+    nodes.prepareNode(directory);
   }
 
   private Map<String, String> environment(int node) {
@@ -116,11 +134,24 @@ final class SoakCluster implements AutoCloseable {
     return options;
   }
 
-  /** Starts a node with this build and with history, without waiting. */
+  /** Starts a node with this build and its settings, without waiting. */
   void launch(int node) throws IOException {
     Map<String, String> environment = environment(node);
     environment.put("RAFTWOOD_HISTORY_RETENTION", SoakPlan.HISTORY.toSeconds() + "s");
+    environment.put("RAFTWOOD_NODE_ZONE", ZONES.get(node));
+    environment.put("RAFTWOOD_REDIS_CLUSTER_TLS_PORT", clusterPorts.get(node).toString());
+    setDisk(node, CallFaults.Effect.NONE);
+    environment.putAll(faults.environment(nodes.node(node).data(), control(node)));
     nodes.launch(node, environment);
+  }
+
+  /** Gives all I/O in the data directory of {@code node} this effect. */
+  void setDisk(int node, CallFaults.Effect effect) throws IOException {
+    CallFaults.set(control(node), CallFaults.Call.DISK, effect);
+  }
+
+  private Path control(int node) {
+    return nodes.node(node).directory().resolve("calls");
   }
 
   /** The admin's command line. It uses the plain ports, to spare the CPU of encrypting backups. */

@@ -70,7 +70,7 @@ class SoakIT {
     }
     journal.say("minima of the second, third and last quarter; the last against the second:");
     monitors.forEach(SoakMonitor::judge);
-    for (int node = 0; node < SoakCluster.NODES; node++) {
+    for (int node = 0; node < cluster.members; node++) {
       NodeFiles files = cluster.nodes.node(node);
       files.logLines().stream()
           .filter(line -> ALARMING.stream().anyMatch(line::contains))
@@ -85,7 +85,7 @@ class SoakIT {
     operator.upgrade(loads);
     startLargeLoads(cluster, loads);
     // A late round begins at once, so a short run has fewer of them.
-    for (int round = 0; round < SoakOperator.FAULTS || hasTimeFor(round); round++) {
+    for (int round = 0; round < SoakFaults.KINDS || hasTimeFor(round); round++) {
       journal.pauseUntil(SoakPlan.ROUND.multipliedBy(round + 1L));
       operator.round(round);
     }
@@ -110,7 +110,7 @@ class SoakIT {
         "tree",
         rate,
         journal.retry(() -> new SoakRegisters.Tree(new SoakClient(cluster, 0), keys, seed)));
-    for (int node = 0; node < SoakCluster.NODES; node++) {
+    for (int node = 0; node < SoakCluster.FOUNDERS; node++) {
       loads.start("HTTP", "watcher-" + (node + 1), rate / 3, new SoakWatcher(cluster, node));
     }
     loads.start("Redis", "sessions", rate, new SoakSessions(cluster));
@@ -118,15 +118,25 @@ class SoakIT {
     loads.start("Redis", "jobs", 0.1, new SoakJobs(cluster, directory));
   }
 
-  /** After the upgrade: eviction needs it, and the catalog is to fill the new processes' caches. */
+  /**
+   * After the upgrade: JSON and the cluster port need it, and the catalog is to fill the new
+   * processes' caches.
+   */
   private void startLargeLoads(SoakCluster cluster, SoakLoads loads) throws Exception {
     loads.start("Redis", "cache", SoakCache.RATE, new SoakCache(cluster));
+    double rate = SoakPlan.rate(1);
+    int keys = (int) (rate * SoakPlan.ROUND.toSeconds());
+    loads.start(
+        "Redis",
+        "cluster-port",
+        rate,
+        journal.retry(() -> SoakClusterKeys.connect(cluster, keys, seed)));
     SoakRegisters catalog =
         new SoakRegisters.RedisKeys(
             new SoakClient(cluster, SoakPlan.CATALOG_DATABASE), SoakPlan.CATALOG_KEYS, seed);
     journal.attempt(
         "catalog", () -> journal.say("loaded " + journal.retry(catalog::fill) + " keys"));
-    loads.start("Redis", "catalog", SoakPlan.rate(1), catalog);
+    loads.start("Redis", "catalog", rate, catalog);
     if (SoakPlan.JUDGES_GROWTH && journal.elapsed().compareTo(SoakPlan.LENGTH.dividedBy(4)) > 0) {
       journal.find("catalog", "not loaded in the first quarter: this machine needs a longer run");
     }

@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.it.applications.JobQueue;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** BullMQ over TLS and Sentinel. Its programs keep their own pace; a step sees one job through. */
@@ -40,7 +41,8 @@ final class SoakJobs implements SoakLoad {
             "100",
             "NODE_EXTRA_CA_CERTS",
             cluster.ca.toString());
-    queue = new JobQueue(JobQueue.Library.BULLMQ, cluster.sentinelPorts, directory, environment);
+    List<Integer> sentinels = cluster.sentinelPorts.subList(0, SoakCluster.FOUNDERS);
+    queue = new JobQueue(JobQueue.Library.BULLMQ, sentinels, directory, environment);
     try {
       queue.startWorkers(1);
       queue.keepSubmitting((int) Math.ceil(SoakPlan.rate(1)));

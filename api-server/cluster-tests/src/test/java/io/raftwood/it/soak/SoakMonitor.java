@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +24,14 @@ final class SoakMonitor {
   private static final String DISK = "disk MiB";
 
   static final List<String> RESOURCES = List.of(HEAP, RESIDENT, THREADS, FILES, DISK);
+
+  /**
+   * What history keeps swings with the compactions, too slowly for a quarter's minimum. It is
+   * judged by its reach instead.
+   */
+  private static final String WITHOUT_HISTORY = "(?!.*/history/|tablets/replay@).*";
+
+  private static final String REACH = "raftwood_history_reach_seconds{group=\"data-";
 
   private static final double MIB = 1 << 20;
   private static final Duration COLLECTION_INTERVAL = SoakPlan.part(48, 45);
@@ -68,6 +75,9 @@ final class SoakMonitor {
   void sample() throws InterruptedException {
     Duration now = journal.elapsed();
     ServerProcess process = cluster.nodes.process(node);
+    if (node >= cluster.members) {
+      return;
+    }
     if (process.pid() != pid) {
       pid = process.pid();
       matureAt = now.plus(AGE_MIN);
@@ -77,7 +87,7 @@ final class SoakMonitor {
       if (now.compareTo(matureAt) >= 0) {
         sampleProcess(now);
       }
-      record(DISK, diskBytes() / MIB);
+      record(DISK, files.bytes(WITHOUT_HISTORY) / MIB);
     } catch (IOException | UncheckedIOException e) {
       // The node is down, or a file has moved. A partial count would be a false minimum.
     }
@@ -88,6 +98,10 @@ final class SoakMonitor {
     for (String line : cluster.ask(node, "GET", "/metrics", SoakCluster.ADMIN).lines().toList()) {
       int labels = line.indexOf('{');
       int value = line.lastIndexOf(' ');
+      if (line.startsWith(REACH)
+          && Double.parseDouble(line.substring(value)) > SoakPlan.HISTORY_REACH_MAX.toSeconds()) {
+        journal.find("history of " + files.name(), line);
+      }
       if (!line.startsWith("#") && !line.endsWith("Inf") && value > 0) {
         sums.merge(
             line.substring(0, labels < 0 ? value : labels),
@@ -140,18 +154,6 @@ final class SoakMonitor {
         .orElseThrow(() -> new IOException("no total in " + histogram));
   }
 
-  /** Snapshots and history are hard links, so a file counts once. */
-  private long diskBytes() throws IOException {
-    Map<Object, Long> sizes = new HashMap<>();
-    try (Stream<Path> paths = Files.walk(files.data())) {
-      for (Path path : paths.toList()) {
-        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-        sizes.put(file.fileKey(), file.size());
-      }
-    }
-    return sizes.values().stream().mapToLong(Long::longValue).sum();
-  }
-
   private void record(String measure, double value) {
     journal.sample(measure, files.name(), value);
   }
@@ -165,7 +167,8 @@ final class SoakMonitor {
       // After a restart, the least memory only tells how far the caches had refilled.
       boolean refilling =
           node != SoakCluster.SURVIVOR && List.of(HEAP, RESIDENT).contains(resource);
-      boolean judged = SoakPlan.JUDGES_GROWTH && !refilling;
+      // What a twin needs depends on whether it is the spare.
+      boolean judged = SoakPlan.JUDGES_GROWTH && !refilling && !SoakCluster.TWINS.contains(node);
       String line = "%s %-14s %s".formatted(files.name(), resource, growth);
       journal.say(line + (judged ? "" : "  (not judged)"));
       if (judged && !growth.isSteady()) {

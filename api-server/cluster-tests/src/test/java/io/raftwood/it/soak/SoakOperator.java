@@ -4,31 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.it.Await;
 import io.raftwood.it.CommandsHere;
+import io.raftwood.it.NodeFiles;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.ReplicaCheck;
 import io.raftwood.it.backup.PointInTimeIT;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** What an operator does to the cluster of a soak test, and the faults that befall it. */
+/** What an operator does to the cluster of a soak test. */
 final class SoakOperator {
-  static final int FAULTS = 3;
-
-  /** The preferred leader of {@code data-1}. */
-  private static final int LEADER = 1;
-
-  private static final int FOLLOWER = 2;
-  private static final Duration OUTAGE = Duration.ofSeconds(10);
+  private static final int VOTERS = 3;
 
   private final SoakCluster cluster;
   private final ProcessCluster nodes;
   private final SoakJournal journal;
+  private final SoakFaults faults;
   private final Path directory;
   private final long seed;
 
@@ -36,6 +31,7 @@ final class SoakOperator {
     this.cluster = cluster;
     this.nodes = cluster.nodes;
     this.journal = journal;
+    this.faults = new SoakFaults(cluster, journal);
     this.directory = directory;
     this.seed = seed;
   }
@@ -46,46 +42,61 @@ final class SoakOperator {
         "add " + SoakJobs.USER + " --databases " + SoakPlan.JOB_DATABASE,
         SoakJobs.USER,
         SoakCluster.FIRST_PASSWORD);
+    addPassword("add " + SoakClusterKeys.USER, SoakClusterKeys.USER, SoakCluster.FIRST_PASSWORD);
     insist("admin databases pin " + SoakPlan.JOB_DATABASE + " --group data-1");
     insist("admin leader transfer data-0 " + nodes.node(SoakCluster.SURVIVOR).name());
-    insist("admin leader transfer data-1 " + nodes.node(LEADER).name());
+    insist("admin leader transfer data-1 " + nodes.node(SoakCluster.LEADER).name());
   }
 
   void upgrade(SoakLoads loads) throws Exception {
-    for (int node = SoakCluster.NODES - 1; node >= 0; node--) {
+    for (int node = SoakCluster.FOUNDERS - 1; node >= 0; node--) {
       journal.attempt("upgrade", loads::awaitProgress);
       upgrade(node);
     }
     insist("admin level raise");
+    insist("admin json on");
+    addNode();
+    insist("admin healing on --after " + SoakFaults.HEALING_DELAY.toSeconds() + "s");
     insist(
         "admin databases limit %d %dB --policy allkeys-lru"
             .formatted(SoakPlan.CACHE_DATABASE, SoakCache.LIMIT_BYTES));
     journal.attempt("replicas", this::compareReplicas);
   }
 
+  private void addNode() throws Exception {
+    NodeFiles added = nodes.node(SoakCluster.FOUNDERS);
+    insist(
+        "admin nodes add %1$s --http %2$s:%3$d --raft %2$s:%4$d"
+            .formatted(added.name(), SoakCluster.HOST, added.httpPort(), added.raftPort()));
+    faults.start(SoakCluster.FOUNDERS);
+    cluster.members = SoakCluster.NODES;
+    faults.awaitStatus("One zone may fail.");
+    journal.say(added.name() + " has joined, and one zone may fail");
+  }
+
   private void upgrade(int node) throws Exception {
     journal.attempt("upgrade", () -> nodes.stop(node));
     // As a service manager would, if it still runs.
     nodes.kill(node);
-    start(node);
+    faults.start(node);
     journal.say(nodes.node(node).name() + " is upgraded");
   }
 
-  /** The chores, and one fault. A step that fails does not keep the others from running. */
+  /** The chores, and the faults. A step that fails does not keep the others from running. */
   void round(int number) {
     journal.attempt("restart", this::restartExitedNodes);
     journal.attempt("rotation", () -> beginRotation("secret-" + number));
     journal.attempt("flush", () -> journal.say(journal.retry(this::flushAndUndo)));
-    journal.attempt("fault", () -> strike(number % FAULTS));
+    journal.attempt("fault", () -> faults.strike(number % SoakFaults.KINDS));
     journal.attempt("replicas", this::compareReplicas);
     journal.attempt("rotation", () -> insist("user drop-old-password " + SoakCluster.USER));
   }
 
   void restartExitedNodes() throws Exception {
-    for (int node = 0; node < SoakCluster.NODES; node++) {
+    for (int node = 0; node < cluster.members; node++) {
       if (!nodes.running(node)) {
         journal.find(nodes.node(node).name(), "exited with " + nodes.process(node).exitCode());
-        start(node);
+        faults.start(node);
       }
     }
   }
@@ -106,20 +117,24 @@ final class SoakOperator {
           }
           return ending;
         });
-    for (int node : List.of(SoakCluster.SURVIVOR, LEADER, FOLLOWER)) {
+    for (int node : IntStream.range(0, cluster.members).toArray()) {
       journal.retry(() -> cluster.ask(node, "GET", "/whoami", user + ":" + password));
     }
   }
 
-  /** Takes a backup, flushes a database, and brings it back from history instead. */
-  private String flushAndUndo() throws IOException {
+  /**
+   * Takes a backup, flushes a database, and brings it back from history instead, beside workers.
+   */
+  private String flushAndUndo() throws IOException, InterruptedException {
     Path before = directory.resolve("before.backup");
     Path replayed = directory.resolve("replayed.backup");
     SoakClient client = new SoakClient(cluster, SoakPlan.FLUSHED_DATABASE);
     try (SoakRegisters keys =
-        new SoakRegisters.RedisKeys(client, SoakPlan.CATALOG_KEYS / 50, seed)) {
+            new SoakRegisters.RedisKeys(client, SoakPlan.CATALOG_KEYS / 50, seed);
+        SoakBacklog backlog = new SoakBacklog(cluster)) {
       client.ask("FLUSHDB");
       keys.fill();
+      backlog.fill(client);
       run("backup save " + before);
       client.ask("FLUSHDB");
       assertThat(client.number("DBSIZE")).as("keys after a flush").isZero();
@@ -127,47 +142,15 @@ final class SoakOperator {
       run("backup save " + replayed + " --at " + PointInTimeIT.positions(manifest));
       assertThat(PointInTimeIT.parts(JSON.parseObject(run("backup inspect " + replayed))))
           .isEqualTo(PointInTimeIT.parts(manifest));
+      backlog.startWorkers();
       run("import " + replayed + " --from-database " + SoakPlan.FLUSHED_DATABASE);
-      return "history equals a backup of %d MiB, and undoes a flush: %s"
-          .formatted(Files.size(before) >> 20, keys.verify());
+      return "history equals a backup of %d MiB, and undoes a flush: %s; %s"
+          .formatted(Files.size(before) >> 20, backlog.verify(), keys.verify());
     } finally {
       for (Path file : List.of(before, replayed, Path.of(replayed + ".imported"))) {
         Files.deleteIfExists(file);
       }
     }
-  }
-
-  private void strike(int fault) throws Exception {
-    int node = fault == 1 ? FOLLOWER : LEADER;
-    boolean freeze = fault == 2;
-    journal.say((freeze ? "freezing " : "killing ") + nodes.node(node).name());
-    if (freeze) {
-      nodes.pause(node);
-      Await.pause(OUTAGE.toNanos());
-      nodes.resume(node);
-      awaitVoter(node);
-    } else {
-      nodes.kill(node);
-      Await.pause(OUTAGE.toNanos());
-      start(node);
-    }
-  }
-
-  private void start(int node) throws Exception {
-    cluster.launch(node);
-    awaitVoter(node);
-  }
-
-  private void awaitVoter(int node) {
-    Await.until(
-        nodes.node(node).name() + " votes",
-        Duration.ofMinutes(5),
-        () -> {
-          Await.pause(Duration.ofMillis(500).toNanos());
-          cluster.ask(node, "GET", "/readyz?voter", SoakCluster.ADMIN);
-          return true;
-        },
-        nodes.node(node)::logTail);
   }
 
   void compareReplicas() throws Exception {
@@ -180,10 +163,11 @@ final class SoakOperator {
     for (ReplicaCheck check :
         ReplicaCheck.parse(
             cluster.ask(SoakCluster.SURVIVOR, "POST", "/admin/check", SoakCluster.ADMIN))) {
-      if (check.hashes().size() < SoakCluster.NODES) {
+      int replicas = check.group().equals("meta") ? cluster.members : VOTERS;
+      if (check.hashes().size() != replicas) {
         throw new IOException(check.text());
       }
-      assertThat(check.equalOn(SoakCluster.NODES)).as(check.text()).isTrue();
+      assertThat(check.equalOn(replicas)).as(check.text()).isTrue();
       rows.add(check.group() + " " + check.hashes().get(0).rows() + " rows");
     }
     assertThat(rows).hasSizeGreaterThan(nodes.spec().dataGroups());

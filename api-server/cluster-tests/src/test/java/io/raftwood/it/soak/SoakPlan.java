@@ -10,10 +10,13 @@ final class SoakPlan {
   /** A shorter run does not fill the nodes' caches and histories in its first quarter. */
   static final boolean JUDGES_GROWTH = LENGTH.toMinutes() >= 30;
 
-  /** Each quarter has three rounds, and so each of the three faults once. */
+  /** Each quarter has three rounds, and so each fault once. */
   static final Duration ROUND = LENGTH.dividedBy(12);
 
   static final Duration HISTORY = part(12, 60);
+
+  /** History is dropped a snapshot at a time, and not while it is replayed or the node is down. */
+  static final Duration HISTORY_REACH_MAX = HISTORY.multipliedBy(2).plusMinutes(2);
 
   /** Of 1 kB each: four times the row cache, and as many events as a node keeps. */
   static final int CATALOG_KEYS =

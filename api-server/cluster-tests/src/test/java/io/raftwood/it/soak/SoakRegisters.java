@@ -24,8 +24,6 @@ abstract class SoakRegisters implements SoakLoad {
   private static final int BULK = 200;
   private static final int DELETES_ONE_IN = 10;
 
-  final SoakClient client;
-
   private final SplittableRandom random;
   private final int keysPerStep;
 
@@ -44,8 +42,7 @@ abstract class SoakRegisters implements SoakLoad {
     }
   }
 
-  SoakRegisters(SoakClient client, int keys, int keysPerStep, long seed) {
-    this.client = client;
+  SoakRegisters(int keys, int keysPerStep, long seed) {
     this.acknowledged = new int[keys];
     this.keysPerStep = keysPerStep;
     this.random = new SplittableRandom(seed);
@@ -117,13 +114,23 @@ abstract class SoakRegisters implements SoakLoad {
         .formatted(acknowledged.length, writes, unknown.size());
   }
 
-  @Override
-  public final void close() throws IOException {
-    client.close();
+  /** Keys that a {@link SoakClient} reaches. */
+  private abstract static class OfClient extends SoakRegisters {
+    final SoakClient client;
+
+    OfClient(SoakClient client, int keys, int keysPerStep, long seed) {
+      super(keys, keysPerStep, seed);
+      this.client = client;
+    }
+
+    @Override
+    public final void close() throws IOException {
+      client.close();
+    }
   }
 
   /** Redis strings, and hashes of one field. */
-  static final class RedisKeys extends SoakRegisters {
+  static final class RedisKeys extends OfClient {
     RedisKeys(SoakClient client, int keys, long seed) {
       super(client, keys, 10, seed);
     }
@@ -163,7 +170,7 @@ abstract class SoakRegisters implements SoakLoad {
   }
 
   /** Keys that take one HTTP request each. */
-  private abstract static class HttpKeys extends SoakRegisters {
+  private abstract static class HttpKeys extends OfClient {
     private int requests;
 
     HttpKeys(SoakClient client, int keys, long seed) {

@@ -37,7 +37,7 @@ final class SoakVisitors implements SoakLoad {
   @Override
   public void step() throws IOException {
     leaveUntil(PRESENT_MAX);
-    int node = ++visits % SoakCluster.NODES;
+    int node = ++visits % cluster.members;
     if (visits % VISITS_PER_WATCH == 0) {
       present.add(cluster.stream(node, "/watch?from=start&prefix=visitor:" + visits));
       return;

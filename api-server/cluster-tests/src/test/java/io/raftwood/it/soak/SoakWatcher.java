@@ -72,7 +72,7 @@ final class SoakWatcher implements SoakLoad {
     try {
       take(JSON.parseObject(nextLine()));
     } catch (IOException e) {
-      moveTo((node + 1) % SoakCluster.NODES);
+      moveTo((node + 1) % cluster.members);
       throw e;
     } catch (AssertionError e) {
       awaited.clear();
