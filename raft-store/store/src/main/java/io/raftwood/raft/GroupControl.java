@@ -27,6 +27,9 @@ public interface GroupControl {
    */
   CompletableFuture<Void> changeVoters(List<PeerId> voters);
 
+  /** The other voters that have replied to this leader lately; empty on other replicas. */
+  List<PeerId> aliveFollowers();
+
   /** Hands leadership to {@code peer}, a voter; completes when the transfer has begun. */
   CompletableFuture<Void> transferLeadership(PeerId peer);
 

@@ -166,6 +166,11 @@ public final class FakeReplica implements RaftGroup, GroupControl {
   }
 
   @Override
+  public List<PeerId> aliveFollowers() {
+    throw new UnsupportedOperationException("only a node that stops asks");
+  }
+
+  @Override
   public CompletableFuture<Void> transferLeadership(PeerId peer) {
     return ask("transfer " + peer);
   }

@@ -122,7 +122,7 @@ public final class LeadershipHandover {
   /** The other voters that are alive and stay, by the names of their nodes. */
   private Map<String, PeerId> followers(JRaftGroup group) {
     Map<String, PeerId> followers = new LinkedHashMap<>();
-    List<PeerId> alive = group.aliveFollowers();
+    List<PeerId> alive = group.control().aliveFollowers();
     for (PeerId voter : group.status().voters()) {
       replicas
           .nodeName(voter)

@@ -146,7 +146,8 @@ final class Housekeeping {
       flushNanos = now;
       long bytes = role.bytesSinceSnapshot().getAndSet(0);
       boolean canWait =
-          bytes < settings.snapshotLogBytes() && !wantsCompaction(group.firstLogIndex());
+          bytes < settings.snapshotLogBytes()
+              && !wantsCompaction(group.snapshots().firstLogIndex());
       snapshots.takeAtOnce(workLimit(), () -> canWait && putsOff(group, bytes), this::logFailure);
       return true;
     }
@@ -204,7 +205,7 @@ final class Housekeeping {
     if (role.bytesSinceSnapshot().get() >= bytesMax) {
       return true;
     }
-    if (wantsCompaction(group.firstLogIndex())) {
+    if (wantsCompaction(group.snapshots().firstLogIndex())) {
       return now - snapshotNanos >= FREEING_PAUSE.toNanos();
     }
     if (!less && now - snapshotNanos < settings.snapshotInterval().toNanos()) {

@@ -48,8 +48,6 @@ import io.raftwood.storage.TabletClosedException;
 import io.raftwood.storage.TabletStats;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -84,15 +82,16 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
    */
   public JRaftGroup(JRaftRuntime runtime, ReplicaSpec spec, JRaftGroupSettings settings) {
     this.spec = spec;
+    String group = spec.group();
     long electionNanos = settings.electionTimeout().toNanos();
     hashes =
         new BarrierHashes(
             runtime.background(), failure -> GroupReads.damaged(spec, failure), System::nanoTime);
     LeaderLease lease = new LeaderLease(System::nanoTime, electionNanos);
-    ContainedExceptions contained = new ContainedExceptions(spec.group(), spec.directory());
+    ContainedExceptions contained = new ContainedExceptions(group, spec.directory());
     state =
         new ReplicaState(
-            spec.group(),
+            group,
             spec.tablets(),
             spec.machines(),
             hashes,
@@ -106,24 +105,17 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     BatchDelay delay = BatchDelay.ofAll(System::nanoTime, alarm, distance);
     proposals =
         new ProposalQueue(
-            spec.group(),
-            settings.proposals(),
-            spec.budget(),
-            state.memory(),
-            clock,
-            this::append,
-            delay);
+            group, settings.proposals(), spec.budget(), state.memory(), clock, this::append, delay);
     WallClocks walls =
         new WallClocks(
             runtime.transport(),
             () -> Peers.fromJRaft(node().knownConfiguration().getPeers()),
             System::nanoTime);
     TimeKeeper time =
-        new TimeKeeper(
-            spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
+        new TimeKeeper(group, settings.timeStepMax(), state, clock, walls, proposals, this::append);
     role = new ReplicaRole(spec, state, clock, time);
     costs = new CommandCosts(new CommandKinds(spec.machines())::of, System::nanoTime);
-    gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.space().group());
+    gate = new DiskSpaceGate(group, spec.machines(), spec.space().group());
     var hooks = new JRaftNodeHandle.Hooks(delay.logLag(), proposals::largeEntryWritten, contained);
     handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease, hooks);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
@@ -135,10 +127,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             role,
             node(),
             lease,
-            new ReadTime(spec.group(), clock, proposals, lostAfter),
+            new ReadTime(group, clock, proposals, lostAfter),
             source ->
                 new ReadIndexQueue(
-                    spec.group(), System::nanoTime, lostAfter.toNanos(), source, returning));
+                    group, System::nanoTime, lostAfter.toNanos(), source, returning));
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
@@ -147,7 +139,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
-    stalled = new StalledReplicators(spec.group(), node(), runtime.background(), proposals::nudge);
+    stalled = new StalledReplicators(group, node(), runtime.background(), proposals::nudge);
     ticking =
         runtime
             .ticker()
@@ -356,17 +348,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return control.snapshot(workLimit);
   }
 
-  /** The other voters that have replied to this leader lately; empty on other replicas. */
-  public List<PeerId> aliveFollowers() {
-    try {
-      List<PeerId> alive = new ArrayList<>(Peers.fromJRaft(node().listAlivePeers()));
-      alive.remove(spec.self());
-      return alive;
-    } catch (IllegalStateException e) {
-      return List.of(); // JRaft's way to say that this replica does not lead
-    }
-  }
-
   public ContainedExceptions contained() {
     return housekeeping.contained();
   }
@@ -374,10 +355,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** Copies of snapshots to and from this replica, and its scrub. */
   public ReplicaSnapshots snapshots() {
     return snapshots;
-  }
-
-  long firstLogIndex() {
-    return handle.firstLogIndex();
   }
 
   public ReplicaDirectory directory() {

@@ -77,6 +77,17 @@ final class JRaftGroupControl implements GroupControl {
   }
 
   @Override
+  public List<PeerId> aliveFollowers() {
+    try {
+      List<PeerId> alive = new ArrayList<>(Peers.fromJRaft(handle.node().listAlivePeers()));
+      alive.remove(spec.self());
+      return alive;
+    } catch (IllegalStateException e) {
+      return List.of(); // JRaft's way to say that this replica does not lead
+    }
+  }
+
+  @Override
   public CompletableFuture<Void> addLearner(PeerId peer) {
     return change(done -> node().addLearners(List.of(Peers.toJRaft(peer)), done));
   }

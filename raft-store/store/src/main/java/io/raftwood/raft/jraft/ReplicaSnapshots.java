@@ -97,6 +97,10 @@ public final class ReplicaSnapshots {
         .toList();
   }
 
+  long firstLogIndex() {
+    return handle.firstLogIndex();
+  }
+
   SnapshotTaker taker() {
     return handle.snapshotTaker();
   }

@@ -131,6 +131,11 @@ final class ModelReplica implements RaftGroup, GroupControl {
   }
 
   @Override
+  public List<PeerId> aliveFollowers() {
+    throw new UnsupportedOperationException("only a node that stops asks");
+  }
+
+  @Override
   public CompletableFuture<Void> transferLeadership(PeerId to) {
     return model.transferLeadership(this, to);
   }

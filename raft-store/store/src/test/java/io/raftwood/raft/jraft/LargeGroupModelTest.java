@@ -49,7 +49,9 @@ class LargeGroupModelTest {
       assertThat(Set.copyOf(hashes(cluster, leader, 7))).hasSize(1);
       assertThat(directory.resolve("node" + follower + "/tablets/data-0@1")).exists();
       JRaftGroup leading = cluster.replica(leader);
-      await(cluster, () -> leading.firstLogIndex() > leading.status().snapshotIndex() - 2);
+      await(
+          cluster,
+          () -> leading.snapshots().firstLogIndex() > leading.status().snapshotIndex() - 2);
       assertThat(leading.snapshots().alarm()).isEmpty();
       assertThat(cluster.faults).isEmpty();
     }
@@ -85,7 +87,7 @@ class LargeGroupModelTest {
       assertThat(leading.snapshots().retainedFollowers()).isOne();
       List<PeerId> others = List.of(cluster.peer(leader), cluster.peer((follower + 1) % 3));
       leading.control().changeVoters(others).join();
-      await(cluster, () -> leading.firstLogIndex() > backlog);
+      await(cluster, () -> leading.snapshots().firstLogIndex() > backlog);
       assertThat(cluster.faults).isEmpty();
     }
   }
