@@ -53,6 +53,11 @@ final class LinkProbe {
     return held.compareTo(prompt.multipliedBy(PATIENCE).plus(allowance)) > 0;
   }
 
+  /** Whether the pings are late, if not yet for long enough to call the link slow. */
+  boolean isLate() {
+    return held.compareTo(prompt.plus(allowance)) > 0;
+  }
+
   /**
    * Whether a heartbeat has got through since the pings are late. If not, it is a partition.
    *

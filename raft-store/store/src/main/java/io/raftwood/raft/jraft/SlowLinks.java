@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.util.Utils;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.patch.AppendLimits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,15 @@ final class SlowLinks {
   private Deadline probation = Deadline.after(Duration.ZERO);
   private volatile boolean silent;
 
+  /** The voters whose pings were late at the leader's last look, if they were a majority. */
+  private List<PeerId> late = List.of();
+
+  private enum Link {
+    SOUND,
+    LATE,
+    SLOW
+  }
+
   SlowLinks(ReplicaNode node, ReplicationClient client, Runnable gaveWay) {
     this.node = node;
     this.client = client;
@@ -57,34 +67,64 @@ final class SlowLinks {
     long now = System.nanoTime();
     Duration elapsed = Duration.ofNanos(Math.min(now - lookedNanos, STEP_MAX.toNanos()));
     lookedNanos = now;
-    PeerId self = node.getServerId();
     if (silent) {
-      silent = !silence.passed() && node.knownLeader().filter(one -> !one.equals(self)).isEmpty();
+      silent = !silence.passed() && !knowsOtherLeader();
     }
-    // If every node's links are slow, elections help nobody: they must be rare.
-    if (!node.isLeader(false) || !probation.passed()) {
+    if (!node.isLeader(false)) {
       probes.clear();
-      return;
-    }
-    List<PeerId> voters = node.knownConfiguration().getPeers();
-    probes.keySet().retainAll(voters);
-    List<PeerId> slow =
-        voters.stream().filter(voter -> !voter.equals(self) && isSlow(voter, elapsed)).toList();
-    if (2 * slow.size() > voters.size()) {
-      LOG.warn(
-          "{}: SLOW LINK: the network holds up the entries for {}; giving way",
-          node.getGroupId(),
-          slow);
-      silence = Deadline.after(electionTimeout.multipliedBy(SILENT_TIMEOUTS));
-      probation = Deadline.after(JRaftRuntime.LINK_PROBATION);
-      silent = true;
-      // Each append that still trickled in would put off the follower's election.
-      slow.forEach(voter -> client.resetConnections(voter.getEndpoint()));
-      gaveWay.run();
+      // It has lost its quorum before the verdict, and with the longest log would win again.
+      if (!late.isEmpty() && !knowsOtherLeader()) {
+        giveWay(late);
+      }
+      late = List.of();
+    } else if (probation.passed()) {
+      // If every node's links are slow, elections help nobody: they must be rare.
+      probe(elapsed);
     }
   }
 
-  private boolean isSlow(PeerId voter, Duration elapsed) {
+  private boolean knowsOtherLeader() {
+    return node.knownLeader()
+        .filter(leader -> !leader.isEmpty() && !leader.equals(node.getServerId()))
+        .isPresent();
+  }
+
+  private void probe(Duration elapsed) {
+    List<PeerId> voters = node.knownConfiguration().getPeers();
+    probes.keySet().retainAll(voters);
+    List<PeerId> slow = new ArrayList<>();
+    List<PeerId> heldUp = new ArrayList<>();
+    for (PeerId voter : voters) {
+      Link link = voter.equals(node.getServerId()) ? Link.SOUND : judge(voter, elapsed);
+      if (link != Link.SOUND) {
+        heldUp.add(voter);
+      }
+      if (link == Link.SLOW) {
+        slow.add(voter);
+      }
+    }
+    late = 2 * heldUp.size() > voters.size() ? heldUp : List.of();
+    if (2 * slow.size() > voters.size()) {
+      giveWay(slow);
+    }
+  }
+
+  private void giveWay(List<PeerId> slow) {
+    LOG.warn(
+        "{}: SLOW LINK: the network holds up the entries for {}; giving way",
+        node.getGroupId(),
+        slow);
+    silence = Deadline.after(electionTimeout.multipliedBy(SILENT_TIMEOUTS));
+    probation = Deadline.after(JRaftRuntime.LINK_PROBATION);
+    silent = true;
+    late = List.of();
+    probes.clear();
+    // Each append that still trickled in would put off the follower's election.
+    slow.forEach(voter -> client.resetConnections(voter.getEndpoint()));
+    gaveWay.run();
+  }
+
+  private Link judge(PeerId voter, Duration elapsed) {
     LinkProbe probe =
         probes.computeIfAbsent(
             voter, one -> new LinkProbe(prompt, () -> client.pingBehindEntries(one.getEndpoint())));
@@ -94,9 +134,13 @@ final class SlowLinks {
     Duration unheard =
         Duration.ofMillis(
             Utils.monotonicMs() - client.replicators().getLastRpcSendTimestamp(voter));
+    boolean slow = probe.isSlow(elapsed, client.awaitsReply(follower), needed);
     // A follower that is down cannot succeed this leader.
-    return probe.isSlow(elapsed, client.awaitsReply(follower), needed)
-        && probe.isOvertaken(unheard)
-        && unheard.compareTo(electionTimeout.multipliedBy(SILENT_TIMEOUTS)) < 0;
+    if (!probe.isLate()
+        || !probe.isOvertaken(unheard)
+        || unheard.compareTo(electionTimeout.multipliedBy(SILENT_TIMEOUTS)) >= 0) {
+      return Link.SOUND;
+    }
+    return slow ? Link.SLOW : Link.LATE;
   }
 }

@@ -37,6 +37,15 @@ class LinkProbeTest {
   }
 
   @Test
+  void pingsAreLateAfterOneSecondWithoutAReply() {
+    roundTrip = Integer.MAX_VALUE;
+    assertThat(isSlowWithin(20)).isFalse();
+    assertThat(probe.isLate()).isFalse();
+    assertThat(isSlowWithin(1)).isFalse();
+    assertThat(probe.isLate()).isTrue();
+  }
+
+  @Test
   void aLinkThatDeliversNoHeartbeatEitherIsPartitioned() {
     roundTrip = Integer.MAX_VALUE;
     assertThat(isSlowWithin(41)).isTrue();
