@@ -6,7 +6,7 @@
 
   <groupId>io.raftwood</groupId>
   <artifactId>raftwood</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <packaging>pom</packaging>
   <name>Raftwood</name>
 

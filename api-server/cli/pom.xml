@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.raftwood</groupId>
     <artifactId>api-server-parent</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
   </parent>
 
   <artifactId>api-server-cli</artifactId>

@@ -3,7 +3,7 @@
 name: raftwood
 
 x-node: &node
-  image: ${RAFTWOOD_IMAGE:-raftwood:1.2.0}
+  image: ${RAFTWOOD_IMAGE:-raftwood:1.3.0}
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -1,6 +1,6 @@
 ---
 # What site.yml installs: the path of a release's archive. This one is where a source checkout builds it.
-raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-1.2.0-linux-x86_64.tar.gz"
+raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-1.3.0-linux-x86_64.tar.gz"
 raftwood_cluster_name: production
 
 # The controller makes certificates and a password for the user admin, in deploy/ansible/certificates. To choose the

@@ -35,7 +35,7 @@ class DocumentedScreensTest {
               "standing",
               "active",
               "version",
-              "1.2.0",
+              "1.3.0",
               "diskFreeBytes",
               741 * GIB / 10,
               "diskTotalBytes",
