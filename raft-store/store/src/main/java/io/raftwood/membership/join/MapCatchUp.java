@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Fetches the cluster map from a member that reports a newer one, if the replica of the meta group
- * does not bring it. With TLS, that replica cannot: it is refused a leader that only the newer map
- * lists. {@link #tick} about every 500 ms, on one thread.
+ * does not bring it. That replica cannot if only the newer map lists the leader: TLS refuses such a
+ * leader, and it takes a node that does not report to it for down. {@link #tick} about every 500
+ * ms, on one thread.
  */
 public final class MapCatchUp {
   /** Replication is much faster, if it works. Also the time for which a reply is awaited. */
@@ -49,8 +50,7 @@ public final class MapCatchUp {
   public void tick() {
     List<NodeRecord> ahead = directory.nodes().stream().filter(this::isAhead).toList();
     long now = nanoClock.getAsLong();
-    // A leader that is heard can replicate. So what one stale node was told does not spread.
-    if (ahead.isEmpty() || board.leader(ClusterMap.META_GROUP, StatusBoard.FRESH).isPresent()) {
+    if (ahead.isEmpty() || hearsListedLeader()) {
       sinceNanos = now;
     } else if (now - sinceNanos >= PATIENCE.toNanos()) {
       sinceNanos = now;
@@ -65,6 +65,17 @@ public final class MapCatchUp {
     }
   }
 
+  /**
+   * Such a leader gets this node's reports, and so replicates to it. Relying on that keeps what one
+   * stale node was told from spreading.
+   */
+  private boolean hearsListedLeader() {
+    return board
+        .leader(ClusterMap.META_GROUP, StatusBoard.FRESH)
+        .filter(leader -> lists(directory.map().orElseThrow(), leader.node(), leader.incarnation()))
+        .isPresent();
+  }
+
   private boolean isAhead(NodeRecord node) {
     return board
         .report(node.name(), StatusBoard.FRESH)
@@ -74,8 +85,10 @@ public final class MapCatchUp {
 
   /** A removal is for {@link RemovalWatch} to find. */
   private boolean listsThisNode(ClusterMap map) {
-    return map.node(hello.identity().name())
-        .filter(node -> node.incarnation().equals(hello.identity().incarnation()))
-        .isPresent();
+    return lists(map, hello.identity().name(), hello.identity().incarnation());
+  }
+
+  private static boolean lists(ClusterMap map, String name, String incarnation) {
+    return map.node(name).filter(node -> node.incarnation().equals(incarnation)).isPresent();
   }
 }

@@ -12,6 +12,8 @@ import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.machine.RuleCheck;
 import io.raftwood.membership.VirtualNetwork;
+import io.raftwood.membership.join.HelloCodec;
+import io.raftwood.membership.join.HelloResponse;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.CensusTaker;
 import io.raftwood.membership.placement.GuardClient;
@@ -37,6 +39,7 @@ import io.raftwood.raft.failure.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -55,12 +58,24 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
         node.raft,
         PeerMessageKind.MEMBERSHIP_STEP,
         new MembershipSteps(() -> Optional.of(world.formed.clusterId()), process::hosted));
+    network.listen(node.raft, PeerMessageKind.HELLO, request -> hello());
     network.listen(node.raft, PeerMessageKind.HEARD, Testimony.service(process.groups.board()));
     network.listen(node.raft, PeerMessageKind.USAGE, Surveyor.service(cuts -> process.usage()));
     network.listen(
         node.raft,
         PeerMessageKind.GUARD_FLUSH,
         request -> CompletableFuture.completedFuture(Bytes.EMPTY));
+  }
+
+  private CompletableFuture<Bytes> hello() {
+    return CompletableFuture.completedFuture(
+        HelloCodec.encode(
+            new HelloResponse(
+                process.identity(),
+                true,
+                world.formation.plan(),
+                process.directory.map(),
+                Map.of())));
   }
 
   Surveyor surveyor() {

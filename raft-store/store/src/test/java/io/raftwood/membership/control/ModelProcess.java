@@ -8,6 +8,9 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.CacheRosterCommand;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.membership.join.HelloRequest;
+import io.raftwood.membership.join.MapCatchUp;
+import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.GrowthExecutor;
@@ -103,7 +106,19 @@ final class ModelProcess implements HostedReplicas {
     ports.serve();
     follow();
     directory.onChange(map -> world.soon(alive(this::follow)));
-    every(ControlLoops.TICK_MILLIS, this::report);
+    MapCatchUp catchUp =
+        new MapCatchUp(
+            new HelloRequest(identity(), world.formation.plan()),
+            directory,
+            groups.board(),
+            ports,
+            world::nanos);
+    every(
+        ControlLoops.TICK_MILLIS,
+        () -> {
+          report();
+          catchUp.tick();
+        });
     loops.start(this::every, group -> CompletableFuture.completedFuture(null), this::report);
     every(
         ControlLoops.TICK_MILLIS,
@@ -158,6 +173,11 @@ final class ModelProcess implements HostedReplicas {
 
   PeerId peer() {
     return peer.orElseThrow();
+  }
+
+  NodeIdentity identity() {
+    return NodeIdentity.fresh(node.name, node.incarnation, 1)
+        .formed(world.formation, peer().index());
   }
 
   void kill() {

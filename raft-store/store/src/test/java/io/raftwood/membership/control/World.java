@@ -32,6 +32,7 @@ final class World {
   final VirtualNetwork network;
   final List<ModelNode> nodes = new ArrayList<>();
   final Map<String, ModelGroup> groups = new LinkedHashMap<>();
+  final Formation formation;
   final ClusterMap formed;
   final boolean preferLeader;
   final Invariants invariants = new Invariants(this);
@@ -53,8 +54,7 @@ final class World {
     // The first numbers of neighbouring seeds are alike.
     random = new Random(new SplittableRandom(scenario.seed()).nextLong());
     network = new VirtualNetwork(random);
-    Formation formation =
-        Formations.of(3 + random.nextInt(4) * random.nextInt(3), 1 + random.nextInt(2));
+    formation = Formations.of(3 + random.nextInt(4) * random.nextInt(3), 1 + random.nextInt(2));
     formed = InitialPlacement.of(formation);
     preferLeader = random.nextInt(4) == 0;
     cacheEnabled = random.nextInt(5) > 0;

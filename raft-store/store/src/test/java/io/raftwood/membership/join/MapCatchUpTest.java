@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The third of three nodes, whose replica of the meta group hears no leader. */
 class MapCatchUpTest {
@@ -87,11 +89,28 @@ class MapCatchUpTest {
 
   @Test
   void aNodeThatHearsTheLeaderTakesNoMapFromAnother() {
+    hearBesideLeader("n2", Formations.incarnation(2), Long.MAX_VALUE);
+
+    assertThat(asked).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n4", "n2"})
+  void aLeaderThatHasJoinedInItsAbsenceDoesNotCount(String leader) {
+    ClusterMap newer = map(5, 1, 2, 3, 4);
+    maps.put(Formations.member(1).raft(), newer);
+
+    hearBesideLeader(leader, Formations.incarnation(4), newer.epoch());
+
+    assertThat(directory.map()).contains(newer);
+  }
+
+  private void hearBesideLeader(String leader, String incarnation, long epoch) {
     ReplicaStatus leading =
         new ReplicaStatus(
             "meta",
             ReplicaStatus.Role.LEADER,
-            Optional.of("n2"),
+            Optional.of(leader),
             1,
             5,
             5,
@@ -102,12 +121,9 @@ class MapCatchUpTest {
             List.of());
     for (int i = 0; i < 20; i++) {
       board.accept(
-          new NodeReport(
-              MAP.clusterId(), "n2", Formations.incarnation(2), MAP.epoch(), List.of(leading)));
-      hear(Long.MAX_VALUE, 1, 1);
+          new NodeReport(MAP.clusterId(), leader, incarnation, MAP.epoch(), List.of(leading)));
+      hear(epoch, 1, 1);
     }
-
-    assertThat(asked).isEmpty();
   }
 
   private void hear(long epoch, int ticks, int... numbers) {
