@@ -111,9 +111,14 @@ public final class RemovalWatch {
   }
 
   private void take(ClusterCommandReply reply) {
-    if (reply instanceof ClusterCommandReply.Decided decided
-        && decided.result() instanceof ClusterResult.UnknownNode) {
+    if (!(reply instanceof ClusterCommandReply.Decided decided)) {
+      return;
+    }
+    if (decided.result() instanceof ClusterResult.UnknownNode) {
       removed.accept(JoinRefusals.removed(self).outcome());
+    } else if (decided.result() instanceof ClusterResult.Superseded superseded) {
+      // Its reports would displace those of the node that has its name now.
+      removed.accept(JoinRefusals.superseded(self, superseded.current()).outcome());
     }
   }
 }

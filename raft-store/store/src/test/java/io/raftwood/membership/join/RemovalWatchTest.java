@@ -78,6 +78,16 @@ class RemovalWatchTest {
   }
 
   @Test
+  void aNodeEndsIfAnotherHasTakenItsName() {
+    reply = new ClusterResult.Superseded(Formations.incarnation(9));
+    for (int i = 0; i < 8; i++) {
+      pass();
+    }
+    assertThat(removed).isNotEmpty();
+    assertThat(removed.get(0).message()).contains("was replaced by " + Formations.incarnation(9));
+  }
+
+  @Test
   void aNodeThatLeavesAsksAlthoughTheMetaLeaderReports() {
     List<NodeRecord> nodes = new ArrayList<>(MAP.nodes());
     NodeRecord self = nodes.remove(2);
