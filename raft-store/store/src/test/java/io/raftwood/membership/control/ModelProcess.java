@@ -6,6 +6,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.CacheRosterCommand;
+import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.membership.join.HelloRequest;
@@ -191,9 +192,13 @@ final class ModelProcess implements HostedReplicas {
   void resetCache() {
     CacheRoster roster = directory.map().orElseThrow().cache();
     if (hasMemory() && roster.groups().get(0).seats(roster.member(node.name).orElseThrow())) {
-      running.keySet().removeIf(CacheRoster::names);
-      node.loseMemory();
+      emptyMemory();
     }
+  }
+
+  private void emptyMemory() {
+    running.keySet().removeIf(CacheRoster::names);
+    node.loseMemory();
   }
 
   private boolean hasMemory() {
@@ -215,7 +220,16 @@ final class ModelProcess implements HostedReplicas {
               .propose(
                   new CacheRosterCommand.RegisterCache(node.name, node.incarnation, node.memory),
                   ModelPorts.NEVER)
-              .whenComplete((result, failure) -> registering = false);
+              .whenComplete((result, failure) -> alive(() -> registered(result)).run());
+    }
+  }
+
+  /** The registration of a former memory can overtake that of the present one. */
+  private void registered(ClusterResult result) {
+    registering = false;
+    if (result instanceof ClusterResult.Superseded superseded
+        && !superseded.current().equals(node.incarnation)) {
+      emptyMemory();
     }
   }
 
