@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param revision the group's revision after the applied index
  * @param snapshotIndex the log index of the newest snapshot, 0 if none
  * @param voters the voters' peer ids in the configuration last seen
- * @param learners the learners' peer ids in the configuration last seen
+ * @param learners the learners' peer ids in the configuration last seen. A leader adds the voters
+ *     that an uncommitted change drops
  */
 public record ReplicaStatus(
     String group,

@@ -317,9 +317,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     long durable = handle.durableIndex();
     ReplicaNode node = node();
     Configuration configuration = node.knownConfiguration();
+    ReplicaStatus.Role now = role.role(node);
     return new ReplicaStatus(
         spec.group(),
-        role.role(node),
+        now,
         role.leader(node()),
         role.term(),
         durable,
@@ -328,7 +329,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         state.applied().revision(),
         handle.snapshotIndex(),
         Peers.fromJRaft(configuration.getPeers()),
-        Peers.fromJRaft(configuration.getLearners()));
+        Peers.fromJRaft(
+            now == ReplicaStatus.Role.LEADER
+                ? node.learnersAndOutgoing(configuration)
+                : configuration.getLearners()));
   }
 
   public GroupControl control() {

@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.core.ReplicatorType;
 import com.alipay.sofa.jraft.entity.LogEntry;
@@ -15,8 +16,11 @@ import io.raftwood.raft.jraft.patch.PatchedNode;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -30,6 +34,7 @@ import java.util.function.Supplier;
 final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Optional<PeerId> leader = Optional.empty();
   private volatile Configuration configuration = new Configuration();
+  private volatile List<PeerId> committedVoters = List.of();
   private volatile DiskWatch disk = new DiskWatch();
   private volatile ReplicationClient client;
   private volatile Optional<CommitNotices> notices = Optional.empty();
@@ -139,15 +144,36 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
 
   /** The configuration of now or of a moment ago; to be read only. Never waits. */
   Configuration knownConfiguration() {
-    lookIfFree(() -> configuration = getCurrentConf());
+    lookIfFree(this::lookAtConfiguration);
     return configuration;
+  }
+
+  /**
+   * The learners of {@code known}, and the voters that it drops until that is committed: an
+   * election may still need them, so their replicas and nodes must stay.
+   */
+  Set<PeerId> learnersAndOutgoing(Configuration known) {
+    Set<PeerId> peers = new LinkedHashSet<>(known.getLearners());
+    committedVoters.stream().filter(voter -> !known.contains(voter)).forEach(peers::add);
+    return peers;
+  }
+
+  private void lookAtConfiguration() {
+    Configuration newest = getCurrentConf();
+    ConfigurationEntry entry = configurationEntry();
+    if (!entry.isStable()) {
+      committedVoters = entry.getOldConf().listPeers();
+    } else if (entry.getId().getIndex() <= commitIndex()) {
+      committedVoters = newest.getPeers();
+    }
+    configuration = newest;
   }
 
   /** Refreshes {@link #knownConfiguration}. Waits for JRaft's lock. */
   void learnConfiguration() {
     readLock.lock();
     try {
-      configuration = getCurrentConf();
+      lookAtConfiguration();
     } finally {
       readLock.unlock();
     }

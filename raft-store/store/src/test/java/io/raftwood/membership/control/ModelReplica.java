@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** A replica of a {@link ModelGroup}; it outlasts its node's process. */
 final class ModelReplica implements RaftGroup, GroupControl {
@@ -112,7 +113,10 @@ final class ModelReplica implements RaftGroup, GroupControl {
         at,
         0,
         known.voters(),
-        known.learners());
+        Stream.concat(
+                known.learners().stream(),
+                known.outgoing().stream().filter(old -> leads() && !known.voters().contains(old)))
+            .toList());
   }
 
   @Override

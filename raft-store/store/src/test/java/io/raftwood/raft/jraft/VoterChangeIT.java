@@ -19,6 +19,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,6 +69,30 @@ class VoterChangeIT {
       TestFaultSwitch.with(
           TestFault.READS_BY_NEW_VOTERS,
           () -> assertThat(get(cluster, leader, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("v"));
+    }
+  }
+
+  /** Were it deleted now, the old voters could lose their majority, which an election needs. */
+  @Test
+  void aLeaderReportsAVoterThatLeavesUntilTheChangeIsCommitted() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, 0, SETTINGS)) {
+      int leader = cluster.awaitLeader();
+      JRaftGroup group = cluster.replica(leader);
+      int staying = (leader + 1) % 3;
+      int leaving = (leader + 2) % 3;
+      put(cluster, leader, "k", "v");
+      staysInOffice(group);
+      cluster.stop(staying);
+      List<PeerId> next = List.of(cluster.peer(leader), cluster.peer(staying));
+      CompletableFuture<Void> change = group.control().changeVoters(next);
+      Await.until(
+          InProcessCluster.PATIENCE, cluster::describe, () -> group.status().voters().size() == 2);
+
+      assertThat(group.status().learners()).containsExactly(cluster.peer(leaving));
+
+      cluster.start(staying);
+      change.join();
+      assertThat(group.status().learners()).isEmpty();
     }
   }
 

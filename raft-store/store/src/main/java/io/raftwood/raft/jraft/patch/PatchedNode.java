@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft.patch;
 
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -155,6 +156,11 @@ public class PatchedNode extends NodeImpl {
   /** The commit index, which the apply thread may not have been told yet. Never waits. */
   protected final long commitIndex() {
     return ReadConfirmation.COMMITTED.of(this).getLastCommittedIndex();
+  }
+
+  /** The newest configuration in the log; to be read under JRaft's lock. */
+  protected final ConfigurationEntry configurationEntry() {
+    return ReadConfirmation.CONFIGURATION.of(this);
   }
 
   /** Runs {@code attempt} under JRaft's read lock; false if the lock is not free. */

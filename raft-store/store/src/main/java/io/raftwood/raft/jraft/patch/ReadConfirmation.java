@@ -27,7 +27,7 @@ import java.util.function.BiConsumer;
  * Here a majority of the new and of the old voters confirms it, as it would elect a leader.
  */
 final class ReadConfirmation {
-  private static final PrivateField<ConfigurationEntry> CONFIGURATION =
+  static final PrivateField<ConfigurationEntry> CONFIGURATION =
       new PrivateField<>(NodeImpl.class, "conf");
   private static final PrivateField<Long> TERM = new PrivateField<>(NodeImpl.class, "currTerm");
   static final PrivateField<BallotBox> COMMITTED = new PrivateField<>(NodeImpl.class, "ballotBox");
