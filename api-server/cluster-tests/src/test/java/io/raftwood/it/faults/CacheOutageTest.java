@@ -44,7 +44,7 @@ class CacheOutageTest {
     Map<String, String> redis = Map.of("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort));
     cluster =
         EmbeddedCluster.start(
-            memory.in(ClusterSpec.threeNodes()).withEnvironment(0, redis), directory);
+            memory.in(ClusterSpec.threeNodes()).withEnvironment(1, redis), directory);
     new CacheWrites(cluster).awaitWhole();
     cluster.stop(2);
     cluster.stop(1);
@@ -64,9 +64,10 @@ class CacheOutageTest {
   @Test
   void sentinelIgnoresTheCacheAndAResetStartsItAnew() throws Exception {
     CommandsHere commands = new CommandsHere(cluster);
+    // Only a node that has never seen the cache with a leader fails the plain probe for it.
     await(
         "a master while the cache keeps the node from being ready",
-        () -> namesMaster() && ask(0, "GET", "/readyz").text().contains("[-]raft-leader:cache-"));
+        () -> namesMaster() && ask(1, "GET", "/readyz").text().contains("[-]raft-leader:cache-"));
     assertThat(commands.run("admin cache reset", "no\n").exitCode()).isEqualTo(1);
     assertThat(commands.run("admin cache").ok()).contains("epoch 1, without a leader");
 
