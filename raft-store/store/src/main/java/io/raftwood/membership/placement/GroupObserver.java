@@ -57,9 +57,18 @@ public record GroupObserver(
             .flatMap(
                 record ->
                     observe(map, group)
-                        .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record))))
+                        .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record)))
+                        .filter(seen -> !hasOutgoingVoter(map, record, seen)))
             .isPresent()
         && seatsDue(map, group).isEmpty();
+  }
+
+  /** The leader lists such a voter as a learner, which is just what the meta group wants of it. */
+  private boolean hasOutgoingVoter(ClusterMap map, GroupRecord group, GroupObservation seen) {
+    return map.nodes().stream()
+        .filter(node -> seen.actual().learners().contains(node.peer()))
+        .flatMap(node -> report(node).flatMap(fresh -> fresh.replica(group.name())).stream())
+        .anyMatch(replica -> replica.role() == ReplicaStatus.Role.FOLLOWER);
   }
 
   /** Whether {@code group} is a cache that has not begun, is lost, or is switched off. */

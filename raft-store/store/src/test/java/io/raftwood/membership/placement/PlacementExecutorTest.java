@@ -46,6 +46,7 @@ class PlacementExecutorTest {
   private final List<MembershipStepReply> replies = new ArrayList<>();
   private long nanos;
   private long index = 100;
+  private boolean outgoing;
   private boolean leadsMeta = true;
   private final StatusBoard board = new StatusBoard(() -> nanos);
   private final List<ClusterCommand> told = new ArrayList<>();
@@ -133,6 +134,9 @@ class PlacementExecutorTest {
     assertThat(groups.placed(learning, "data-0")).isTrue();
     reportAll();
     assertThat(groups.settled(learning, "data-0")).isTrue();
+    outgoing = true;
+    reportAll();
+    assertThat(groups.settled(learning, "data-0")).as("while the learner still votes").isFalse();
   }
 
   @Test
@@ -231,9 +235,10 @@ class PlacementExecutorTest {
 
   private ReplicaStatus status(FakeReplica replica, NodeRecord node) {
     boolean leads = node.peer().equals(ONE);
+    boolean learns = replica.configuration.learners().contains(node.peer()) && !outgoing;
     return new ReplicaStatus(
         replica.group(),
-        leads ? Role.LEADER : Role.FOLLOWER,
+        leads ? Role.LEADER : learns ? Role.LEARNER : Role.FOLLOWER,
         Optional.of("n1"),
         1,
         index,
