@@ -49,9 +49,9 @@ class CacheOutageTest {
     cluster.stop(2);
     cluster.stop(1);
     memory.forget(cluster.node(1));
+    await("no leader of the cache", () -> !ask(0, "GET", "/admin/cache").text().contains("leader"));
     cluster.launch(1);
     await("a write of data", () -> ask(1, "POST", "/put?key=data&val=v").status() == 200);
-    await("no leader of the cache", () -> !ask(0, "GET", "/admin/cache").text().contains("leader"));
   }
 
   @AfterEach
