@@ -14,6 +14,11 @@ final class ThreadCounters {
 
   private static final int COMPARISONS_PER_ROW = 4;
 
+  /**
+   * Such a step searches the skip list, and a run of them over one row's versions ends in seeks.
+   */
+  private static final int COMPARISONS_OF_A_STEP_BACK_IN_A_MEMTABLE = 128;
+
   private final PerfContext context;
   private long coveredRows;
   private long tombstones;
@@ -43,8 +48,10 @@ final class ThreadCounters {
     return tombstones - before;
   }
 
+  /** The keys compared so far, less what steps back in a memtable explain. */
   long comparisons() {
-    return context.getUserKeyComparisonCount();
+    return context.getUserKeyComparisonCount()
+        - COMPARISONS_OF_A_STEP_BACK_IN_A_MEMTABLE * context.getPrevOnMemtableCount();
   }
 
   /**

@@ -88,6 +88,24 @@ class GapsTest {
     }
   }
 
+  /** Each gap costs every later scan a seek. */
+  @Test
+  void aBackwardScanOverRowsThatWereOftenOverwrittenFindsNoGap() {
+    for (int version = 0; version < 120; version++) {
+      commit(0, ROWS, true);
+      // Empties the write buffer into the memtable.
+      tablet.snapshot().close();
+    }
+    for (int row = 2; row < ROWS; row++) {
+      try (StorageCursor cursor = tablet.scanBackward(KeyRange.of(key(0), key(row)))) {
+        assertThat(cursor.next()).isTrue();
+      }
+    }
+    tablet.flush();
+
+    assertThat(work.seeksOf(() -> rows(tablet, KeyRange.ALL, false))).isLessThan(10);
+  }
+
   @Test
   void aSnapshotThatWritesHaveOvertakenLearnsItsOwnGaps() {
     commit(1, ROWS - 1, false);
