@@ -44,7 +44,7 @@ public final class HeldFault {
   public HeldFault(
       LastingFault fault, TortureCluster cluster, Links links, Timeline timeline, int leader) {
     FailoverCheck unused = new FailoverCheck(LastingFault.ELECTION_TIMEOUT);
-    this.strike = new FaultContext(cluster, links, new Random(0), LastingFault.HOLD, unused);
+    this.strike = new FaultContext(cluster, links, new Random(0), fault.hold(), unused);
     this.fault = fault;
     this.cluster = cluster;
     this.timeline = timeline;
@@ -73,7 +73,7 @@ public final class HeldFault {
   }
 
   /**
-   * Injects the fault, holds it for {@link LastingFault#HOLD}, and heals it.
+   * Injects the fault, holds it for {@link LastingFault#hold}, and heals it.
    *
    * @throws IOException if it cannot be carried out
    */
@@ -102,7 +102,7 @@ public final class HeldFault {
 
   /** Until when the fault was held. */
   public long end() {
-    return onsets.get(0) + LastingFault.HOLD.toNanos();
+    return onsets.get(0) + fault.hold().toNanos();
   }
 
   private Duration left() {
@@ -166,7 +166,7 @@ public final class HeldFault {
   private void disk() throws IOException {
     switch (fault.kind()) {
       case DISK_FAILS -> cluster.disks().fail(node);
-      case DISK_FULL -> cluster.disks().fill(node, LastingFault.HOLD);
+      case DISK_FULL -> cluster.disks().fill(node, fault.hold());
       default -> throw cannotLast();
     }
   }
@@ -197,7 +197,7 @@ public final class HeldFault {
 
   private void makeAllLog() throws IOException {
     try {
-      moveLeaders(LastingFault.after(leader), LastingFault.HOLD);
+      moveLeaders(LastingFault.after(leader), fault.hold());
     } finally {
       Waits.pause(left());
     }

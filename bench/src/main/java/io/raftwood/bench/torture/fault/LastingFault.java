@@ -12,9 +12,6 @@ public record LastingFault(FaultKind kind, Target target) {
   /** The servers' default, and the unit of all times here. */
   public static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
-  /** How long each fault is held. */
-  public static final Duration HOLD = timeouts(15);
-
   /** Whom a fault strikes. */
   public enum Target {
     /** The leader of {@code data-0}, {@code meta} and the cache. */
@@ -86,6 +83,12 @@ public record LastingFault(FaultKind kind, Target target) {
           PLAIN_PIN ->
           List.of();
     };
+  }
+
+  /** How long it is held. */
+  public Duration hold() {
+    // A leader commits without its disk until its log's queue is full, for about half a minute.
+    return timeouts(stallsDisk() && target == Target.LEADER ? 25 : 15);
   }
 
   /** The time from the onset within which the sound nodes must serve again. */

@@ -24,11 +24,12 @@ class LastingFaultTest {
   @Test
   void everyFaultOutlastsItsBound() {
     assertThat(ALL)
-        .allMatch(fault -> fault.bound().plus(fault.steadyGap()).compareTo(LastingFault.HOLD) < 0);
+        .allMatch(fault -> fault.bound().plus(fault.steadyGap()).compareTo(fault.hold()) < 0);
   }
 
   @Test
   void allFaultsFitOnePartOfTheReleaseSuite() {
-    assertThat(LastingFault.HOLD.multipliedBy(ALL.size())).isLessThan(Duration.ofMinutes(20));
+    assertThat(ALL.stream().map(LastingFault::hold).reduce(Duration.ZERO, Duration::plus))
+        .isLessThan(Duration.ofMinutes(20));
   }
 }
