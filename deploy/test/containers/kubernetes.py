@@ -76,12 +76,19 @@ def data_of(kind: str, reference: Json) -> dict[str, str]:
     return found.get("data", {})
 
 
-def files(volume: Json, metadata: Json) -> dict[str, bytes]:
+def field(pod: Json, source: Json) -> str:
+    """What the downward API gives, where a label or an annotation that the pod lacks is empty."""
+    path, _, subscript = source["fieldRef"]["fieldPath"].partition("['")
+    section, name = path.split(".")
+    return pod[section].get(name, {}).get(subscript.removesuffix("']"), "") if subscript else pod[section][name]
+
+
+def files(volume: Json, pod: Json) -> dict[str, bytes]:
     if "configMap" in volume:
         return {name: text.encode() for name, text in data_of("configmaps", volume["configMap"]).items()}
     if "downwardAPI" in volume:
         (item,) = volume["downwardAPI"]["items"]
-        return {item["path"]: metadata["annotations"][item["fieldRef"]["fieldPath"].split("'")[1]].encode()}
+        return {item["path"]: field(pod, item).encode()}
     found = {}
     for source in volume["projected"]["sources"]:
         if data := data_of("secrets", source["secret"]):
@@ -102,8 +109,7 @@ class Pod:
         env: dict[str, str] = {}
         for variable in self.spec["env"]:
             if "valueFrom" in variable:
-                section, field = variable["valueFrom"]["fieldRef"]["fieldPath"].split(".")
-                env[variable["name"]] = pod[section][field]
+                env[variable["name"]] = field(pod, variable["valueFrom"])
             else:
                 env[variable["name"]] = re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], variable["value"])
         self.volumes = {volume["name"]: self.volume(volume) for volume in spec["volumes"]}
@@ -126,7 +132,7 @@ class Pod:
         for volume in self.manifest["spec"]["volumes"]:
             if source := volume.get("projected") or volume.get("configMap") or volume.get("downwardAPI"):
                 directory = self.volumes[volume["name"]]
-                for name, content in files(volume, self.manifest["metadata"]).items():
+                for name, content in files(volume, self.manifest).items():
                     (directory / name).write_bytes(content)
                     (directory / name).chmod(source["defaultMode"])
                     shutil.chown(directory / name, group=directory.stat().st_gid)
