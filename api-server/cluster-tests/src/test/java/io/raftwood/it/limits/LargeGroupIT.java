@@ -50,6 +50,7 @@ class LargeGroupIT {
   private static final long BYTES = (long) MIB << 20;
   private static final int KEYS = (int) (BYTES / VALUE_BYTES);
   private static final int LOADERS = 4;
+  private static final int LEVEL_0_FILES_MAX = 4;
   private static final long WRITE_BYTES_PER_SECOND = MODEL ? 256 << 10 : 6 << 20;
   private static final Duration LIMIT = Duration.ofSeconds(120 + MIB / 2);
 
@@ -106,19 +107,45 @@ class LargeGroupIT {
   @Order(1)
   void aSnapshotAfterOneSmallPutReadsLessThanATwentiethOfTheGroup() throws Exception {
     leader = cluster.awaitLeader(GROUP);
+    awaitCompactionsOfTheLoad();
     // The least of three, so that a compaction does not count.
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 3; i++) {
-      long before = readBytes(leader);
-      assertThat(new PlainHttp(cluster).status(leader, "POST", "/put?key=small", "", "v"))
-          .isEqualTo(200);
+      long before = ioBytes(leader, "rchar");
+      putSmall();
       long began = System.nanoTime();
       snapshot();
-      long read = readBytes(leader) - before;
+      long read = ioBytes(leader, "rchar") - before;
       say("snapshot after one put: %.2f s, %d KiB read", secondsSince(began), read >> 10);
       least = Math.min(least, read);
     }
     assertThat(least).isLessThan(BYTES / 20);
+  }
+
+  /**
+   * They may outlast many snapshots, each of which hashes their output, and what the load has left
+   * in level 0 waits for more flushes. Unlike a snapshot that reads too much, they write.
+   */
+  private void awaitCompactionsOfTheLoad() {
+    Await.until(
+        "the end of the load's compactions",
+        LIMIT,
+        () -> {
+          long before = ioBytes(leader, "wchar");
+          for (int i = 0; i < LEVEL_0_FILES_MAX; i++) {
+            putSmall();
+            snapshot();
+          }
+          long wrote = ioBytes(leader, "wchar") - before;
+          say("%d snapshots: %d KiB written", LEVEL_0_FILES_MAX, wrote >> 10);
+          return wrote < BYTES / 20;
+        },
+        cluster::logs);
+  }
+
+  private void putSmall() throws IOException {
+    assertThat(new PlainHttp(cluster).status(leader, "POST", "/put?key=small", "", "v"))
+        .isEqualTo(200);
   }
 
   @Test
@@ -339,10 +366,14 @@ class LargeGroupIT {
     return new PlainHttp(cluster).ask(node, "GET", target, "", "").text();
   }
 
-  /** From files and sockets, whether or not from the page cache. */
-  private static long readBytes(int node) throws IOException {
+  /** Counts files and sockets, whether or not the page cache serves them. */
+  private static long ioBytes(int node, String counter) throws IOException {
     Path counters = Path.of("/proc", Long.toString(cluster.process(node).pid()), "io");
-    return Long.parseLong(Files.readAllLines(counters).get(0).substring("rchar: ".length()));
+    return Files.readAllLines(counters).stream()
+        .filter(line -> line.startsWith(counter + ": "))
+        .mapToLong(line -> Long.parseLong(line.substring(counter.length() + 2)))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static double cpuSeconds(int node) {
