@@ -19,7 +19,8 @@ public enum FormerBuild {
   WITH_REDIS("c4524c9c", 5),
   V1_0_0("ffdbfc6a", 6),
   V1_1_0("a86e8e2e", 7),
-  V1_2_0("428c4672", 8);
+  V1_2_0("428c4672", 8),
+  V1_3_0("f0170776", 9);
 
   private static final int NO_SUCH_COMMIT = 77;
   private static final int LIMIT_MINUTES = 15;

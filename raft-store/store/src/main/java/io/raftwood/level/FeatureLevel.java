@@ -16,9 +16,16 @@ public final class FeatureLevel {
   public static final int RELEASE_1_1 = 7;
   public static final int RELEASE_1_2 = 8;
   public static final int RELEASE_1_3 = 9;
+  public static final int RELEASE_2_0 = 10;
+
+  /**
+   * The level of the release before this one. A group below it replays its log and is raised, but
+   * serves no client, so only code that applies entries or reads rows meets a lower level.
+   */
+  public static final int OLDEST_SERVED = RELEASE_1_3;
 
   /** The highest level that this build knows. */
-  public static final int NEWEST = RELEASE_1_3;
+  public static final int NEWEST = RELEASE_2_0;
 
   private FeatureLevel() {}
 }
