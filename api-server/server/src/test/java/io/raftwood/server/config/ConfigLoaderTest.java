@@ -3,7 +3,7 @@ package io.raftwood.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.raftwood.fixtures.Checkout;
+import io.raftwood.fixtures.GeneratedPage;
 import io.raftwood.server.settings.ConfigTranslation;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -381,11 +381,7 @@ class ConfigLoaderTest {
 
   @Test
   void documentationIsTheTable() throws IOException {
-    Path page = Checkout.path("docs/operations/configuration.md");
-
-    assertThat(Files.readString(page))
-        .as("write it by: ./raftwood config docs > docs/operations/configuration.md")
-        .isEqualTo(SettingsDocument.markdown());
+    GeneratedPage.assertCurrent("docs/operations/configuration.md", SettingsDocument.markdown());
   }
 
   private static <T> String canonical(Setting<T> setting) {
