@@ -134,7 +134,6 @@ class ArchitectureTest {
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
           "io.raftwood.cli.client",
-          "io.raftwood.cli.follow",
           "io.raftwood.cli.kv",
           "io.raftwood.cli.tree",
           "io.raftwood.cli.backup",

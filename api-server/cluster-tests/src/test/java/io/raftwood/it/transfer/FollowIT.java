@@ -8,7 +8,7 @@ import static io.raftwood.it.transfer.FollowedRedis.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
-import io.raftwood.cli.follow.FollowDirectory;
+import io.raftwood.cli.transfer.follow.changes.FollowDirectory;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.ClusterSpec;

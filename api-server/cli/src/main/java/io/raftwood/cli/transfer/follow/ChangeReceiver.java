@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer.follow;
 import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.follow.ChangeLog;
+import io.raftwood.cli.transfer.follow.changes.ChangeLog;
 import io.raftwood.cli.transfer.redis.RedisInfo;
 import io.raftwood.cli.transfer.redis.RedisSource;
 import java.io.IOException;

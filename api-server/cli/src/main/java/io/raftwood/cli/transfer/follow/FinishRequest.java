@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer.follow;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.follow.FollowDirectory;
+import io.raftwood.cli.transfer.follow.changes.FollowDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 

@@ -2,8 +2,8 @@ package io.raftwood.cli.transfer.follow;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.follow.ClusterCalls;
 import io.raftwood.cli.transfer.cluster.LibraryImport;
+import io.raftwood.cli.transfer.follow.changes.ClusterCalls;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.rdb.DumpPayload;

@@ -1,4 +1,4 @@
-package io.raftwood.cli.follow;
+package io.raftwood.cli.transfer.follow.changes;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;

@@ -1,4 +1,4 @@
-package io.raftwood.cli.follow;
+package io.raftwood.cli.transfer.follow.changes;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;

@@ -1,4 +1,4 @@
-package io.raftwood.cli.follow;
+package io.raftwood.cli.transfer.follow.changes;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;

@@ -1,4 +1,4 @@
-package io.raftwood.cli.follow;
+package io.raftwood.cli.transfer.follow.changes;
 
 import java.util.Locale;
 import java.util.NavigableMap;

@@ -1,4 +1,4 @@
-package io.raftwood.cli.follow;
+package io.raftwood.cli.transfer.follow.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
