@@ -2,7 +2,7 @@ package io.raftwood.server;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.membership.placement.GuardClient;
+import io.raftwood.membership.growth.GuardClient;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;

@@ -31,7 +31,7 @@ public final class JsonParser {
   private final byte[] in;
   private final byte[] out;
   private final LongConsumer steps;
-  private final MemberNames names;
+  private final DuplicateMembers names;
   private int at;
   private int length;
 
@@ -40,7 +40,7 @@ public final class JsonParser {
     // Nothing gets longer.
     this.out = new byte[in.length];
     this.steps = steps;
-    this.names = new MemberNames(out, steps);
+    this.names = new DuplicateMembers(out, steps);
   }
 
   /**

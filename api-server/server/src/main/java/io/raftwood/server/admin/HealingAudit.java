@@ -2,7 +2,7 @@ package io.raftwood.server.admin;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupPreference;
-import io.raftwood.membership.placement.Healer;
+import io.raftwood.membership.healing.Healer;
 import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.AuditLog;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.raftwood.membership.control;
 
 import io.raftwood.membership.cache.CacheEpochs;
+import io.raftwood.membership.healing.Healer;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
-import io.raftwood.membership.placement.Healer;
 import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.membership.placement.LeaderPreference;
 import io.raftwood.membership.placement.LeadershipRequests;

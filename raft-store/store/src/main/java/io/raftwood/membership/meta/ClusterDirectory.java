@@ -8,6 +8,7 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,5 +202,10 @@ public final class ClusterDirectory {
         bySlot[slot] = group;
       }
     }
+  }
+
+  /** The failure of a request that needs a map before this node has one. */
+  public static GroupUnavailableException noMember() {
+    return new GroupUnavailableException("the node is not a member of a cluster yet");
   }
 }

@@ -145,7 +145,7 @@ public record GroupObserver(
   }
 
   /** Whether {@code group}'s configuration is known and as {@code map} wants it. */
-  boolean placed(ClusterMap map, String group) {
+  public boolean placed(ClusterMap map, String group) {
     return asWanted(map, group).isPresent();
   }
 
@@ -175,7 +175,7 @@ public record GroupObserver(
   }
 
   /** The nodes that have reported lately. */
-  Set<String> live(ClusterMap map) {
+  public Set<String> live(ClusterMap map) {
     return names(map, node -> report(node).isPresent());
   }
 
@@ -187,7 +187,7 @@ public record GroupObserver(
   }
 
   /** The node that leads {@code group}. */
-  Optional<NodeRecord> leader(ClusterMap map, String group) {
+  public Optional<NodeRecord> leader(ClusterMap map, String group) {
     return board.leader(group, StatusBoard.FRESH).flatMap(report -> present(map, report));
   }
 
@@ -197,7 +197,7 @@ public record GroupObserver(
   }
 
   /** The observed state of {@code group}; empty while no leader reports. */
-  Optional<GroupObservation> observe(ClusterMap map, String group) {
+  public Optional<GroupObservation> observe(ClusterMap map, String group) {
     Optional<NodeReport> report = board.leader(group, StatusBoard.FRESH);
     Optional<NodeRecord> leader = report.flatMap(found -> present(map, found));
     Optional<ReplicaStatus> status = report.flatMap(found -> found.replica(group));

@@ -34,7 +34,7 @@ public record GroupPlacement(List<PeerId> voters, List<PeerId> learners) {
   }
 
   /** Whether a replica at the Raft address {@code raft} is among them, of whatever incarnation. */
-  boolean on(NodeAddress raft) {
+  public boolean on(NodeAddress raft) {
     return Stream.concat(voters.stream(), learners.stream())
         .anyMatch(peer -> peer.host().equals(raft.host()) && peer.port() == raft.port());
   }

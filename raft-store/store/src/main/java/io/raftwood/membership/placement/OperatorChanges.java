@@ -23,7 +23,6 @@ import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,7 +91,7 @@ public final class OperatorChanges {
 
   /** What {@link #make} would do now; see {@link io.raftwood.admin.ClusterAdmin#plan}. */
   public NodeChangeResult plan(NodeChange change, boolean force) {
-    ClusterMap map = directory.map().orElseThrow(OperatorChanges::noMember);
+    ClusterMap map = directory.map().orElseThrow(ClusterDirectory::noMember);
     try {
       Wish wish = change.dispatch(new Planning(map, force));
       return (force ? Optional.<String>empty() : busy(map, wish))
@@ -101,10 +100,6 @@ public final class OperatorChanges {
     } catch (PlanRefusedException e) {
       return refusal(e);
     }
-  }
-
-  static GroupUnavailableException noMember() {
-    return new GroupUnavailableException("the node is not a member of a cluster yet");
   }
 
   private static NodeChangeResult inFlight(String group) {
@@ -139,7 +134,7 @@ public final class OperatorChanges {
       NodeChange change, boolean force, Deadline deadline, int repetitions) {
     Optional<ClusterMap> map = directory.map();
     if (map.isEmpty()) {
-      return CompletableFuture.failedFuture(noMember());
+      return CompletableFuture.failedFuture(ClusterDirectory.noMember());
     }
     Wish wish;
     try {

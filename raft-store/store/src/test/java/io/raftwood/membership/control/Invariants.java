@@ -9,7 +9,7 @@ import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.cluster.placement.ZoneRule;
-import io.raftwood.membership.placement.Healer;
+import io.raftwood.membership.healing.Healer;
 import io.raftwood.membership.placement.MembershipStep;
 import io.raftwood.membership.placement.MembershipStepRequest;
 import io.raftwood.membership.report.StatusBoard;

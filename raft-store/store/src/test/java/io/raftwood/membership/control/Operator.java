@@ -8,7 +8,7 @@ import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.fixtures.Formations;
-import io.raftwood.membership.placement.GrowthRequests;
+import io.raftwood.membership.growth.GrowthRequests;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.cluster.ClusterMap;
@@ -287,6 +287,6 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
   }
 
   private ClusterMap map() {
-    return directory.map().orElseThrow(OperatorChanges::noMember);
+    return directory.map().orElseThrow(ClusterDirectory::noMember);
   }
 }

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.healing;
 
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
@@ -7,6 +7,8 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.membership.placement.GroupObservation;
+import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.report.StatusBoard;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

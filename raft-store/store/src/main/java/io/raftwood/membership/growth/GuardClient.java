@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.growth.SplitGuard;

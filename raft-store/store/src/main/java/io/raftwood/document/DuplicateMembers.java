@@ -8,7 +8,7 @@ import java.util.function.LongConsumer;
  * Finds the names that an object repeats, while {@link JsonParser} writes it. It sorts offsets,
  * which takes less memory than a set, and which no choice of names can make slow.
  */
-final class MemberNames {
+final class DuplicateMembers {
   private static final int STEPS_PER_COMPARISON = 2;
 
   private final byte[] text;
@@ -19,7 +19,7 @@ final class MemberNames {
 
   private int count;
 
-  MemberNames(byte[] text, LongConsumer steps) {
+  DuplicateMembers(byte[] text, LongConsumer steps) {
     this.text = text;
     this.steps = steps;
   }

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.healing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
@@ -6,6 +6,7 @@ import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.membership.growth.Surveyor;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.healing;
 
 import io.raftwood.admin.Alarm;
 import io.raftwood.cluster.ClusterMap;
@@ -12,6 +12,8 @@ import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.MetaClient;
+import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OutcomeUnknownException;

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
@@ -12,6 +12,7 @@ import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.level.Feature;
+import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
@@ -78,13 +79,14 @@ public record Surveyor(
                     seen, (sizes, known) -> observed(map, usages, known, sizes), executor));
   }
 
-  static CompletableFuture<Map<String, NodeUsage>> usages(
+  /** The usage of those {@code nodes} that reply, by name. */
+  public static CompletableFuture<Map<String, NodeUsage>> usages(
       PeerTransport transport, List<NodeRecord> nodes, List<Integer> cuts) {
     return ask(transport, nodes, PeerMessageKind.USAGE, CUTS.encode(cuts), NodeUsage.LAYOUT);
   }
 
   /** The replies of {@code nodes}, by name; a node that fails to reply is missing. */
-  static <T> CompletableFuture<Map<String, T>> ask(
+  public static <T> CompletableFuture<Map<String, T>> ask(
       PeerTransport transport,
       List<NodeRecord> nodes,
       PeerMessageKind kind,

@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
@@ -32,7 +32,7 @@ public record CensusTaker(ClusterDirectory directory, GroupClient client, Execut
 
   /** Below the feature level of pins, all groups count as unavailable. */
   public CompletableFuture<Census> take() {
-    ClusterMap map = directory.routingMap().orElseThrow(OperatorChanges::noMember);
+    ClusterMap map = directory.routingMap().orElseThrow(ClusterDirectory::noMember);
     int epoch = map.sharding().slotEpoch();
     List<CompletableFuture<Replicated<Bytes>>> replies = new ArrayList<>();
     for (GroupRecord group : map.dataGroups()) {

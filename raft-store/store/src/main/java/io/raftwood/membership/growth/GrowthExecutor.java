@@ -1,4 +1,4 @@
-package io.raftwood.membership.placement;
+package io.raftwood.membership.growth;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
  * leads the meta group. {@link #tick} about every 500 ms.
  */
 public final class GrowthExecutor {
-  private static final Logger LOG = LoggerFactory.getLogger(GrowthExecutor.class);
+  /** Operators know it by this name. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.raftwood.membership.placement.GrowthExecutor");
 
   private final BooleanSupplier leadsMeta;
   private final ClusterDirectory directory;
