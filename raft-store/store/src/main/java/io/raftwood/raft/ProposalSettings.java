@@ -20,8 +20,12 @@ public record ProposalSettings(int entriesInFlightMax, int fullEntryCommands, in
   /** An entry is not filled beyond this many payload bytes; a larger command goes alone. */
   public static final int ENTRY_BYTES = 256 * 1024;
 
-  /** Two entries in flight, without waiting for full ones. */
-  public static final ProposalSettings DEFAULT = new ProposalSettings(2, 1, 65_536);
+  /**
+   * A node's, unless it is configured otherwise. With 256 connections a put costs 61 us if they
+   * share one entry, and 81 us if they form two batches, which then fragment further.
+   */
+  public static final ProposalSettings DEFAULT =
+      new ProposalSettings(ENTRIES_IN_FLIGHT_MAX, 256, 16_384);
 
   public ProposalSettings {
     if (entriesInFlightMax < 1 || entriesInFlightMax > ENTRIES_IN_FLIGHT_MAX) {

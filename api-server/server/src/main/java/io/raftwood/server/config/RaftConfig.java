@@ -6,6 +6,7 @@ import static io.raftwood.server.config.Units.MIB;
 
 import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.ProposalSettings;
+import io.raftwood.raft.SnapshotSettings;
 import java.time.Duration;
 
 /** Settings of Raft replication. */
@@ -72,7 +73,7 @@ public record RaftConfig(SettingValues values) {
       SECTION.add(
           "raft.snapshot-rate",
           SettingTypes.bytes(64 * KIB, 64 * GIB),
-          "128MiB",
+          Units.formatBytes(SnapshotSettings.DEFAULT.bytesPerSecond()),
           "Bytes per second at which this node copies snapshots from leaders, for all groups"
               + " together.");
 
@@ -84,7 +85,7 @@ public record RaftConfig(SettingValues values) {
       SECTION.add(
           "raft.in-flight-entries",
           SettingTypes.integer(1, ProposalSettings.ENTRIES_IN_FLIGHT_MAX),
-          "16",
+          String.valueOf(ProposalSettings.DEFAULT.entriesInFlightMax()),
           "Maximum number of a group's log entries in flight; more than 2 are used only between"
               + " distant nodes. Commands that wait meanwhile are batched into the next entry.");
 
@@ -96,7 +97,7 @@ public record RaftConfig(SettingValues values) {
       SECTION.add(
           "raft.queue-commands-max",
           SettingTypes.integer(1, 1_000_000),
-          "16384",
+          String.valueOf(ProposalSettings.DEFAULT.commandsMax()),
           "Maximum number of queued and in-flight commands in one group; further ones are"
               + " rejected (overloaded).");
 

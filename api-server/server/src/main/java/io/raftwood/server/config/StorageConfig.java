@@ -4,13 +4,13 @@ import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
+import io.raftwood.raft.SnapshotSettings;
 import java.time.Duration;
 
 /** Settings of the RocksDB storage that all tablets of the node share. */
 public record StorageConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 
-  /** Two million small rows do not fit into 64 MiB: reads of them cost a fifth more CPU there. */
   public static final Setting<Long> BLOCK_CACHE =
       SECTION.add(
           "storage.block-cache",
@@ -98,7 +98,7 @@ public record StorageConfig(SettingValues values) {
       SECTION.add(
           "storage.scrub-interval",
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
-          "1d",
+          Units.formatDuration(SnapshotSettings.DEFAULT.scrubInterval()),
           "Every file of a group's snapshot is read again and verified within this time. The node"
               + " reads its data about twice for that.");
 

@@ -44,16 +44,7 @@ import java.util.stream.Stream;
 
 /** Translates the operator's configuration into the settings of each component. */
 public final class ConfigTranslation {
-  private static final long SNAPSHOT_LOG_BYTES = 128L << 20;
   private static final long CACHE_SNAPSHOT_LOG_BYTES = 32L << 20;
-
-  /**
-   * Commands per batch. With 256 connections a put costs 61 us if they share one entry, and 81 us
-   * if they form two batches, which then fragment further.
-   */
-  private static final int FULL_ENTRY_COMMANDS = 256;
-
-  private static final int CATCH_UP_MARGIN = 1_000;
 
   private ConfigTranslation() {}
 
@@ -182,17 +173,18 @@ public final class ConfigTranslation {
   }
 
   public static JRaftGroupSettings groups(RaftConfig raft, StorageConfig storage) {
+    JRaftGroupSettings fixed = JRaftGroupSettings.DEFAULT;
     return new JRaftGroupSettings(
         raft.electionTimeout(),
         raft.snapshotInterval(),
         raft.snapshotLogMargin(),
-        SNAPSHOT_LOG_BYTES,
-        CATCH_UP_MARGIN,
+        fixed.snapshotLogBytes(),
+        fixed.catchUpMargin(),
         storage.flushInterval(),
-        new ProposalSettings(raft.inFlightEntries(), FULL_ENTRY_COMMANDS, raft.queueCommandsMax()),
+        new ProposalSettings(raft.inFlightEntries(), fixed.proposals().fullEntryCommands(), raft.queueCommandsMax()),
         Optional.of(raft.timeStepMax()),
         new SnapshotSettings(
-            raft.snapshotRate(), storage.scrubInterval(), SnapshotSettings.DEFAULT.stallTimeout()));
+            raft.snapshotRate(), storage.scrubInterval(), fixed.snapshots().stallTimeout()));
   }
 
   /** The log of a cache group takes memory: a snapshot cuts it sooner. */

@@ -21,6 +21,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
+import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
@@ -71,6 +72,11 @@ final class ScratchGroup implements AutoCloseable {
 
   private static final long MIB = 1 << 20;
   private static final RocksDbSettings STORAGE = new RocksDbSettings(MIB, 4 * MIB, MIB, 1);
+
+  /** Unlike a node's, these never delay an entry for more commands. */
+  private static final JRaftGroupSettings REPLICAS =
+      JRaftGroupSettings.DEFAULT.with(new ProposalSettings(2, 1, 65_536));
+
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** With hash tags, like a new cluster. */
@@ -154,7 +160,7 @@ final class ScratchGroup implements AutoCloseable {
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
             faults,
             SplitHost.NONE);
-    replicas.put(role, new JRaftGroup(runtime, spec, JRaftGroupSettings.DEFAULT));
+    replicas.put(role, new JRaftGroup(runtime, spec, REPLICAS));
   }
 
   private PeerId peer(String role) {

@@ -32,7 +32,7 @@ public record JRaftGroupSettings(
     ProposalSettings proposals,
     Optional<Duration> timeStepMax,
     SnapshotSettings snapshots) {
-  /** The configuration's defaults, except for {@link ProposalSettings#DEFAULT}. */
+  /** A node's, unless it is configured otherwise. */
   public static final JRaftGroupSettings DEFAULT =
       new JRaftGroupSettings(
           Duration.ofSeconds(2),
@@ -55,5 +55,10 @@ public record JRaftGroupSettings(
     if (snapshotLogMargin < 0 || snapshotLogBytes < 1 || catchUpMargin < 0) {
       throw new IllegalArgumentException("snapshot and catch-up margins must not be negative");
     }
+  }
+
+  /** These settings with other bounds of the proposal queue. */
+  public JRaftGroupSettings with(ProposalSettings other) {
+    return new JRaftGroupSettings(electionTimeout, snapshotInterval, snapshotLogMargin, snapshotLogBytes, catchUpMargin, flushInterval, other, timeStepMax, snapshots);
   }
 }

@@ -26,9 +26,12 @@ public record RocksDbSettings(
   /** The write buffer holds at least so many memtables. */
   public static final int MEMTABLES_MIN = 4;
 
-  /** 256 MiB of cache, 64 MiB of memtables at 8 MiB each, 2 threads. */
+  /**
+   * A node's, unless it is configured otherwise. Two million small rows do not fit into a block
+   * cache of 64 MiB: reads of them cost a fifth more CPU there.
+   */
   public static final RocksDbSettings DEFAULT =
-      new RocksDbSettings(256 * MIB, 64 * MIB, 8 * MIB, 2);
+      new RocksDbSettings(256 * MIB, 128 * MIB, 16 * MIB, 2, true);
 
   public RocksDbSettings {
     check("blockCacheBytes", blockCacheBytes, MIB, Long.MAX_VALUE);

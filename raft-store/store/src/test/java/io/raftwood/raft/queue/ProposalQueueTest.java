@@ -24,11 +24,15 @@ import org.junit.jupiter.api.Test;
 /** How waiting commands are packed into entries. */
 class ProposalQueueTest {
   private static final Deadline LATER = Deadline.after(Duration.ofMinutes(10));
+
+  /** Two entries in flight, neither of which waits to be filled. */
+  private static final ProposalSettings EAGER = new ProposalSettings(2, 1, 65_536);
+
   private final WorkingMemory memory = new WorkingMemory(8 << 20, 1);
 
   private final ByteBudget budget = new ByteBudget(64 << 20);
   private final RecordingSink sink = new RecordingSink();
-  private final ProposalQueue queue = queue(ProposalSettings.DEFAULT, sink);
+  private final ProposalQueue queue = queue(EAGER, sink);
 
   @Test
   void aLoneCommandGoesAtOnceAndIsAnsweredWithItsResultAndIndex() {
@@ -167,7 +171,7 @@ class ProposalQueueTest {
     List<String> order = new ArrayList<>();
     RecordingSink immediate =
         new RecordingSink(outcome -> outcome.applied(List.of(Bytes.EMPTY), 1));
-    ProposalQueue chained = queue(ProposalSettings.DEFAULT, immediate);
+    ProposalQueue chained = queue(EAGER, immediate);
     chain(chained, 500, order);
     assertThat(order).hasSize(500);
     assertThat(chained.size()).isZero();
@@ -292,7 +296,7 @@ class ProposalQueueTest {
         new RecordingSink(outcome -> outcome.failed(new OverloadedException("no")));
 
     assertThat(
-            queue(ProposalSettings.DEFAULT, refusing)
+            queue(EAGER, refusing)
                 .submit(Command.of(9, payload(8 << 20)), LATER))
         .isCompletedExceptionally();
     assertThat(memory.usage()).isEqualTo(new WorkingMemory.Usage(0, 0, 0));
