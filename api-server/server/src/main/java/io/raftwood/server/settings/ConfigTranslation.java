@@ -181,7 +181,8 @@ public final class ConfigTranslation {
         fixed.snapshotLogBytes(),
         fixed.catchUpMargin(),
         storage.flushInterval(),
-        new ProposalSettings(raft.inFlightEntries(), fixed.proposals().fullEntryCommands(), raft.queueCommandsMax()),
+        new ProposalSettings(
+            raft.inFlightEntries(), fixed.proposals().fullEntryCommands(), raft.queueCommandsMax()),
         Optional.of(raft.timeStepMax()),
         new SnapshotSettings(
             raft.snapshotRate(), storage.scrubInterval(), fixed.snapshots().stallTimeout()));

@@ -116,7 +116,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     role = new ReplicaRole(spec, state, clock, time);
     costs = new CommandCosts(new CommandKinds(spec.machines())::of, System::nanoTime);
     gate = new DiskSpaceGate(group, spec.machines(), spec.space().group());
-    var hooks = new JRaftNodeHandle.Hooks(delay.logLag(), proposals::largeEntryWritten, contained);
+    var hooks = new JRaftNodeHandle.Hooks(proposals::written, contained);
     handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease, hooks);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm, distance);

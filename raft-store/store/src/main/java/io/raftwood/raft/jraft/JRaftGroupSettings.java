@@ -59,6 +59,15 @@ public record JRaftGroupSettings(
 
   /** These settings with other bounds of the proposal queue. */
   public JRaftGroupSettings with(ProposalSettings other) {
-    return new JRaftGroupSettings(electionTimeout, snapshotInterval, snapshotLogMargin, snapshotLogBytes, catchUpMargin, flushInterval, other, timeStepMax, snapshots);
+    return new JRaftGroupSettings(
+        electionTimeout,
+        snapshotInterval,
+        snapshotLogMargin,
+        snapshotLogBytes,
+        catchUpMargin,
+        flushInterval,
+        other,
+        timeStepMax,
+        snapshots);
   }
 }

@@ -12,7 +12,6 @@ import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
 import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.queue.LeaderLease;
-import io.raftwood.raft.queue.LogLag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ final class JRaftNodeHandle {
   private volatile long snapshotIndex;
 
   /** What has to be connected before the first entry is written or applied. */
-  record Hooks(LogLag logLag, Runnable largeEntryWritten, ContainedExceptions contained) {}
+  record Hooks(NodeOptionsFactory.LogListener log, ContainedExceptions contained) {}
 
   private JRaftNodeHandle(
       JRaftRuntime runtime,
@@ -69,8 +68,7 @@ final class JRaftNodeHandle {
             index -> snapshotIndex = index,
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
-    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime, incoming);
-    factory.onWritten(hooks.logLag::written, hooks.largeEntryWritten);
+    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime, incoming, hooks.log);
     history = openHistory(spec, state, files, factory, hooks.contained);
     node.start(
         factory.options(

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /** JRaft's options: a synced log, bounded memory, timers that all groups of the node share. */
 final class NodeOptionsFactory {
@@ -49,18 +48,25 @@ final class NodeOptionsFactory {
   private final NodeImpl node;
   private final JRaftRuntime runtime;
   private final IncomingSnapshot incoming;
+  private final LogListener listener;
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
   private volatile PatchedLog mended;
   private Consumer<DurableLogStorage> onLogCreated = storage -> {};
-  private volatile LongConsumer onWritten = index -> {};
-  private volatile Runnable onLargeEntryWritten = () -> {};
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
+  /** Is told of each write of the log, on the log's thread. */
+  @FunctionalInterface
+  interface LogListener {
+    void written(long lastIndex, int largeEntries);
+  }
+
   /** For {@code node}, which has not been started. */
-  NodeOptionsFactory(NodeImpl node, JRaftRuntime runtime, IncomingSnapshot incoming) {
+  NodeOptionsFactory(
+      NodeImpl node, JRaftRuntime runtime, IncomingSnapshot incoming, LogListener listener) {
     this.node = node;
     this.runtime = runtime;
     this.incoming = incoming;
+    this.listener = listener;
   }
 
   /** The log storage that JRaft opened with these options; after the node was started. */
@@ -73,12 +79,6 @@ final class NodeOptionsFactory {
     return mended.load(index, log.get()::load);
   }
 
-  /** What the log's thread calls with the last index of each write, and for each large entry. */
-  void onWritten(LongConsumer lastIndex, Runnable largeEntry) {
-    onWritten = lastIndex;
-    onLargeEntryWritten = largeEntry;
-  }
-
   /** Hands the log storage to {@code task} before it is opened. */
   void onLogCreated(Consumer<DurableLogStorage> task) {
     onLogCreated = task;
@@ -87,8 +87,7 @@ final class NodeOptionsFactory {
   private void written(List<LogEntry> entries) {
     LogId last = entries.get(entries.size() - 1).getId();
     mended.written(last);
-    onWritten.accept(last.getIndex());
-    entries.stream().filter(LargeEntries::isLarge).forEach(large -> onLargeEntryWritten.run());
+    listener.written(last.getIndex(), (int) entries.stream().filter(LargeEntries::isLarge).count());
   }
 
   /** The storage of snapshots that JRaft opened with these options. */

@@ -33,7 +33,6 @@ public final class BatchDelay {
   private final boolean waitsForStrangers;
   private final long nanosMax;
   private final Overlap overlap;
-  private final LogLag logLag;
   private final DelayCredit credit = new DelayCredit();
 
   private int trust = TRUST_AT_FIRST;
@@ -65,7 +64,6 @@ public final class BatchDelay {
     this.waitsForStrangers = waitsForStrangers;
     this.nanosMax = nanosMax;
     overlap = new Overlap(distanceNanos, nanoClock.getAsLong());
-    logLag = new LogLag(nanoClock.getAsLong());
   }
 
   /**
@@ -97,11 +95,6 @@ public final class BatchDelay {
   /** Whether a batch need not wait for those in flight, but only until it is {@link #complete}. */
   public boolean overlaps() {
     return overlap.isOn();
-  }
-
-  /** What delays log entries while this replica's disk is behind. */
-  public LogLag logLag() {
-    return logLag;
   }
 
   /** The clock by which a batch's round trip is measured. */
@@ -166,9 +159,6 @@ public final class BatchDelay {
    */
   public synchronized boolean complete(int requests, Runnable retry) {
     alarm.release();
-    if (holdsUntil(logLag.pauseEndsNanos(), retry)) {
-      return false;
-    }
     if (overlaps()) {
       return isSpaced(retry);
     }
@@ -195,7 +185,8 @@ public final class BatchDelay {
     return true;
   }
 
-  private boolean holdsUntil(long atNanos, Runnable retry) {
+  /** Whether {@code atNanos} is still to come; {@code retry} is then called by that time. */
+  boolean holdsUntil(long atNanos, Runnable retry) {
     return atNanos - now() > 0 && alarm.holdUntil(atNanos, retry);
   }
 }

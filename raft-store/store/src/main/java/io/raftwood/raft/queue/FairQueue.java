@@ -7,15 +7,12 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The commands that wait for an entry, and whose turn it is. They go in the order of arrival while
+ * Whose turn it is among the commands that wait for an entry. They go in the order of arrival while
  * all fit into one turn. In a backlog, entries of the oldest alternate with entries of the
  * cheapest: nobody starves, and a cheap command waits for at most two expensive ones.
  *
@@ -30,16 +27,7 @@ final class FairQueue {
   /** The cheapest go on for this fraction of the time that the oldest took, if they need it. */
   private static final int SHARE = 4;
 
-  final Queue<Proposal> waiting = new ConcurrentLinkedQueue<>();
-
-  /** Of the waiting commands that nobody has claimed. */
-  final AtomicLong waitingBytes = new AtomicLong();
-
-  final Gathering gathering = new Gathering();
-
-  /** Present while turns are suspended for a purge. */
-  volatile Optional<Reservation> reservation = Optional.empty();
-
+  private final Iterable<Proposal> waiting;
   private final LongSupplier nanoTime;
   private final AtomicLong shareEndsNanos;
   private volatile boolean oldestWentLast;
@@ -50,7 +38,9 @@ final class FairQueue {
 
   private record Weighed(Proposal proposal, long weight) {}
 
-  FairQueue(LongSupplier nanoTime) {
+  /** {@code waiting} is a live view, in the order of arrival. */
+  FairQueue(Iterable<Proposal> waiting, LongSupplier nanoTime) {
+    this.waiting = waiting;
     this.nanoTime = nanoTime;
     shareEndsNanos = new AtomicLong(nanoTime.getAsLong());
   }
@@ -81,7 +71,7 @@ final class FairQueue {
 
   /** Whether commands wait for their turn, and not for a quorum. */
   boolean isBacklogged(boolean applying) {
-    return backlog && (applying || shareLasts()) || applying && reservation.isPresent();
+    return backlog && (applying || shareLasts());
   }
 
   private boolean shareLasts() {

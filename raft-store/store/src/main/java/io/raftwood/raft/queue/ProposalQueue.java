@@ -14,16 +14,11 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -35,8 +30,8 @@ import java.util.function.Supplier;
  * ProposalSettings#COMMANDS_PER_ENTRY_MAX}, {@link #BYTES_PER_ENTRY} or {@link
  * FairQueue#TURN_NANOS}; a larger command goes alone. A lone command goes at once; under load
  * entries grow by themselves, and every fixed cost (log sync, message, wake-up) is paid once per
- * entry. In a backlog, commands take turns ({@link FairQueue}). Between distant nodes, entries
- * {@linkplain BatchDelay#overlaps overlap}.
+ * entry. In a backlog, commands take turns ({@link FairQueue}). {@link EntryTiming} decides when an
+ * entry leaves.
  *
  * <p>Thread-safe, never blocks. A thread that submits a command or completes an entry also packs
  * and sends, unless another does.
@@ -45,25 +40,17 @@ public final class ProposalQueue {
   /** An entry is not filled beyond this many payload bytes. */
   public static final int BYTES_PER_ENTRY = ProposalSettings.ENTRY_BYTES;
 
-  /** One entry is synced while the other travels. */
-  private static final int NEAR_ENTRIES_IN_FLIGHT = 2;
-
   private final String group;
-  private final ProposalSettings settings;
+  private final int commandsMax;
   private final ByteBudget budget;
   private final ClusterClock clock;
   private final EntrySink sink;
-  private final BatchDelay delay;
-
-  private final FairQueue turns;
-  private final Set<Batch> inFlightBatches = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger commands = new AtomicInteger();
-  private final AtomicInteger inFlight = new AtomicInteger();
-  private final AtomicInteger inFlightCommands = new AtomicInteger();
+  private final WaitingCommands waiting;
+  private final EntriesInFlight flight = new EntriesInFlight();
   private final LargeCommandThrottle large;
+  private final EntryTiming timing;
+  private final AtomicInteger commands = new AtomicInteger();
   private final AtomicInteger pumpRequests = new AtomicInteger();
-  private final AtomicInteger pauses = new AtomicInteger();
-  private final Queue<CompletableFuture<Void>> awaitingEmptyFlight = new ConcurrentLinkedQueue<>();
 
   public ProposalQueue(
       String group,
@@ -74,13 +61,13 @@ public final class ProposalQueue {
       EntrySink sink,
       BatchDelay delay) {
     this.group = group;
-    this.settings = settings;
+    commandsMax = settings.commandsMax();
     this.budget = budget;
     this.clock = clock;
     this.sink = sink;
-    this.delay = delay;
-    turns = new FairQueue(delay::now);
+    waiting = new WaitingCommands(delay::now);
     large = new LargeCommandThrottle(memory);
+    timing = new EntryTiming(settings, delay, waiting, flight, large, commands::get, this::pump);
   }
 
   /** Proposes a command that takes no time to apply, see {@link RaftGroup#propose}. */
@@ -91,24 +78,19 @@ public final class ProposalQueue {
   /** Proposes a command whose deadline is extended by {@code grace} once it is being applied. */
   public CompletableFuture<Committed> submit(
       Command command, Deadline deadline, Duration grace, CommandCosts.Estimate cost) {
-    Proposal pending = new Proposal(command, deadline, grace, cost, turns.gathering.isOpen());
-    if (commands.incrementAndGet() > settings.commandsMax()) {
+    Proposal pending = new Proposal(command, deadline, grace, cost, timing.isGathering());
+    if (commands.incrementAndGet() > commandsMax) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException(group + ": " + settings.commandsMax() + " commands are queued"));
+          new OverloadedException(group + ": " + commandsMax + " commands are queued"));
     }
     if (!budget.tryAcquireLarge(pending.bytes())) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
           new OverloadedException("the node's proposal byte budget is exhausted"));
     }
-    turns.gathering.count();
-    turns.waitingBytes.addAndGet(pending.bytes());
-    turns.waiting.add(pending);
-    Optional<Reservation> reservation = turns.reservation;
-    if (reservation.isPresent()) {
-      reservation.get().offer(command, pending, turns.waiting);
-    }
+    timing.queued();
+    waiting.add(pending);
     pump();
     return pending.future;
   }
@@ -136,7 +118,7 @@ public final class ProposalQueue {
 
   /** Whether commands wait for their turn behind expensive ones. */
   public boolean isBacklogged() {
-    return turns.isBacklogged(inFlightBatches.stream().anyMatch(flying -> flying.applying));
+    return waiting.isBacklogged(flight.isApplying());
   }
 
   /**
@@ -148,37 +130,41 @@ public final class ProposalQueue {
    *     completed the last one, so that nothing slow may depend on it
    */
   public CompletableFuture<Void> pause() {
-    CompletableFuture<Void> empty = new CompletableFuture<>();
-    pauses.incrementAndGet();
-    awaitingEmptyFlight.add(empty);
+    CompletableFuture<Void> empty = flight.pause();
     pump();
     return empty;
   }
 
   /** Takes one {@link #pause} back. */
   public void resume() {
-    pauses.decrementAndGet();
+    flight.resume();
     pump();
   }
 
   /** See {@link RaftGroup#gather}. */
   public RaftGroup.Gather gather() {
-    return turns.gathering.begin(this::pump);
+    return timing.gather();
   }
 
   /** Until {@link #release}, sends only {@code purge}, which is submitted next. */
   void reserve(Command purge, boolean withCheap) {
-    turns.reservation = Optional.of(new Reservation(purge, withCheap));
+    waiting.reserve(purge, withCheap);
   }
 
   void release() {
-    turns.reservation = Optional.empty();
+    waiting.release();
     pump();
   }
 
-  /** A large entry is in this replica's log, and so needs its working memory no longer. */
-  public void largeEntryWritten() {
-    large.written();
+  /**
+   * This replica's log has written the entries up to {@code lastIndex}. The {@code largeEntries} of
+   * that write need their working memory no longer.
+   */
+  public void written(long lastIndex, int largeEntries) {
+    timing.written(lastIndex);
+    for (int i = 0; i < largeEntries; i++) {
+      large.written();
+    }
   }
 
   /** Fails everything that still waits; nothing of it was proposed. */
@@ -192,10 +178,8 @@ public final class ProposalQueue {
    */
   public void tick() {
     refuse(pending -> pending.deadline.passed(), this::tooLate);
-    for (Batch flying : inFlightBatches) {
-      flying.expire();
-    }
-    if (turns.gathering.isOpen()) {
+    flight.expire();
+    if (timing.isGathering()) {
       pump();
     }
   }
@@ -205,9 +189,7 @@ public final class ProposalQueue {
    * are stuck, and the commands hold bytes of the whole node's budget.
    */
   private void refuse(Predicate<Proposal> which, Supplier<ReplicationException> failure) {
-    List<Proposal> refused = new ArrayList<>();
-    turns.waiting.removeIf(
-        pending -> which.test(pending) && claim(pending) && refused.add(pending));
+    List<Proposal> refused = waiting.takeAll(which);
     if (refused.isEmpty()) {
       return;
     }
@@ -231,103 +213,61 @@ public final class ProposalQueue {
   }
 
   private void sendAll() {
-    while (pauses.get() == 0 && !large.awaitsMemory() && inFlight.get() < entriesInFlightMax()) {
-      Optional<Reservation> reservation = turns.reservation;
-      if (!(reservation.isPresent()
-          ? launch(pack(reservation.get().waiting()), true)
-          : sendTurn())) {
-        break;
-      }
-    }
-    // Only this thread sends, so that an empty flight stays empty while there is a pause.
-    if (pauses.get() > 0 && inFlight.get() == 0) {
-      announceEmptyFlight();
-    }
-  }
-
-  private int entriesInFlightMax() {
-    int most = settings.entriesInFlightMax();
-    return delay.overlaps() && isApplyKeepingUp() ? most : Math.min(most, NEAR_ENTRIES_IN_FLIGHT);
-  }
-
-  /** Whether a command that is sent now would wait for less than a turn once it is committed. */
-  private boolean isApplyKeepingUp() {
-    long nanos = 0;
-    for (Batch flying : inFlightBatches) {
-      nanos += flying.expectedNanos;
-    }
-    return nanos < delay.distanceNanos() + FairQueue.TURN_NANOS;
+    boolean more;
+    do {
+      more = sendNext();
+    } while (more);
+    flight.announceIfEmpty();
   }
 
   /** Returns whether another entry may follow now. */
-  private boolean sendTurn() {
-    Proposal oldest = turns.waiting.peek();
-    boolean idle = inFlight.get() == 0;
-    if (turns.gathering.holds(delay::now) || oldest == null || !worthAnEntry(oldest, idle)) {
+  private boolean sendNext() {
+    Optional<PurgeReservation> reservation = waiting.reservation();
+    Proposal oldest = waiting.oldest();
+    boolean idle = flight.entries() == 0;
+    if (timing.holdsBack(reservation.isPresent(), oldest, idle)) {
       return false;
     }
+    if (reservation.isPresent()) {
+      return launch(pack(reservation.get().waiting()), true);
+    }
     boolean held = large.waits(oldest.bytes());
-    FairQueue.Turn turn = turns.next(oldest, held, idle);
+    FairQueue.Turn turn = waiting.nextTurn(oldest, held, idle);
     return launch(pack(turn.commands()), turn.overtakes()) || !held;
   }
 
   /** Returns whether there was anything to send. */
-  private boolean launch(List<Proposal> batch, boolean overtakes) {
-    if (batch.isEmpty()) {
+  private boolean launch(List<Proposal> packed, boolean overtakes) {
+    if (packed.isEmpty()) {
       return false;
     }
-    inFlight.incrementAndGet();
-    inFlightCommands.addAndGet(batch.size());
-    Batch flying = new Batch(batch, overtakes);
-    large.proposed(flying.firstBytes());
-    inFlightBatches.add(flying);
-    if (batch.get(0).command.payload().length() > BYTES_PER_ENTRY) {
-      large.withMemory(flying, flying.firstBytes(), () -> send(flying), this::pump);
+    Batch batch = new Batch(group, packed, timing.now());
+    flight.add(batch);
+    large.proposed(batch.firstBytes());
+    if (packed.get(0).command.payload().length() > BYTES_PER_ENTRY) {
+      large.withMemory(batch, batch.firstBytes(), () -> send(batch, overtakes), this::pump);
     } else {
-      send(flying);
+      send(batch, overtakes);
     }
     return true;
   }
 
-  private void announceEmptyFlight() {
-    CompletableFuture<Void> waiter;
-    while ((waiter = awaitingEmptyFlight.poll()) != null) {
-      waiter.complete(null);
-    }
-  }
-
   /** Nothing may be thrown: the queue would never send again. */
-  private void send(Batch flying) {
+  private void send(Batch batch, boolean overtakes) {
+    BatchOutcome outcome = new BatchOutcome(batch, overtakes);
     Bytes entry;
     try {
-      entry = EntryCodec.encode(clock.stamp(), flying.takeCommands());
+      entry = EntryCodec.encode(clock.stamp(), batch.takeCommands());
     } catch (RuntimeException e) {
-      flying.failed(new GroupUnavailableException(group + ": not proposed: " + e.getMessage()));
+      outcome.failed(new GroupUnavailableException(group + ": not proposed: " + e.getMessage()));
       return;
     }
 
     try {
-      sink.append(entry, flying);
+      sink.append(entry, outcome);
     } catch (RuntimeException e) {
-      flying.failed(new OutcomeUnknownException(group + ": while proposing: " + e));
+      outcome.failed(new OutcomeUnknownException(group + ": while proposing: " + e));
     }
-  }
-
-  /**
-   * Whether to send an entry now. With none in flight, or if entries overlap, yes, after the batch
-   * delay. Otherwise only if the queued commands fill an entry: they would go into the next one
-   * anyway. An expensive command follows no entry in flight: nothing could go between them, and
-   * apply might hold back that entry's replies until both are done.
-   */
-  private boolean worthAnEntry(Proposal oldest, boolean idle) {
-    if (oldest.cost.nanos() >= FairQueue.TURN_NANOS) {
-      return idle;
-    }
-    int wait = commands.get() - inFlightCommands.get();
-    return wait >= settings.fullEntryCommands()
-        || oldest.bytes() >= BYTES_PER_ENTRY / 4
-        || turns.waitingBytes.get() >= BYTES_PER_ENTRY
-        || ((idle || delay.overlaps()) && delay.complete(wait, this::pump));
   }
 
   private List<Proposal> pack(Iterable<Proposal> candidates) {
@@ -356,8 +296,7 @@ public final class ProposalQueue {
 
   /** Takes a command out of the queue; false if it is refused, here or by another thread. */
   private boolean take(Proposal next) {
-    turns.waiting.remove(next);
-    if (!claim(next)) {
+    if (!waiting.take(next)) {
       return false;
     }
     if (large.lasts(next)) {
@@ -367,14 +306,6 @@ public final class ProposalQueue {
     next.future.completeExceptionally(
         next.deadline.passed() ? tooLate() : new OverloadedException(tooSlow()));
     return false;
-  }
-
-  private boolean claim(Proposal pending) {
-    boolean claimed = pending.claim();
-    if (claimed) {
-      turns.waitingBytes.addAndGet(-pending.bytes());
-    }
-    return claimed;
   }
 
   private String tooSlow() {
@@ -390,40 +321,22 @@ public final class ProposalQueue {
     budget.release(pending.bytes());
   }
 
-  /** An entry in flight. */
-  private final class Batch implements EntrySink.Outcome {
-    private final List<Proposal> batch;
+  /** Passes on what the log reports of one entry. */
+  private final class BatchOutcome implements EntrySink.Outcome {
+    private final Batch batch;
     private final boolean overtakes;
     private final AtomicBoolean finished = new AtomicBoolean();
-    private final long sentNanos = delay.now();
-    private final long expectedNanos;
-    private volatile boolean applying;
 
-    Batch(List<Proposal> batch, boolean overtakes) {
-      this.overtakes = overtakes;
+    BatchOutcome(Batch batch, boolean overtakes) {
       this.batch = batch;
-      expectedNanos = batch.stream().mapToLong(pending -> pending.cost.nanos()).sum();
-    }
-
-    /** A large command is alone. */
-    long firstBytes() {
-      return batch.get(0).bytes();
-    }
-
-    List<Command> takeCommands() {
-      List<Command> packed = new ArrayList<>(batch.size());
-      for (Proposal pending : batch) {
-        packed.add(pending.command);
-        pending.command = null;
-      }
-      return packed;
+      this.overtakes = overtakes;
     }
 
     @Override
     public ApplyProgress applying() {
-      applying = true;
-      large.applying(firstBytes(), delay.now() - sentNanos);
-      return new ApplyTimer(batch, delay::now);
+      batch.beginsToApply();
+      large.applying(batch.firstBytes(), timing.now() - batch.sentNanos());
+      return new ApplyTimer(batch.proposals(), timing::now);
     }
 
     @Override
@@ -433,36 +346,18 @@ public final class ProposalQueue {
         return;
       }
       if (!overtakes) {
-        turns.oldestApplied(sentNanos);
+        waiting.oldestApplied(batch.sentNanos());
       }
-      delay.logLag().applied(index, delay.now());
+      timing.applied(index);
       if (finish()) {
-        for (int i = 0; i < batch.size(); i++) {
-          if (results.get(i).equals(Committed.MOVED)) {
-            batch.get(i).future.completeExceptionally(new SlotsMovedException(group));
-          } else {
-            batch.get(i).future.complete(new Committed(results.get(i), index));
-          }
-        }
+        batch.reply(results, index);
       }
     }
 
     @Override
     public void failed(ReplicationException failure) {
       if (finish()) {
-        for (Proposal pending : batch) {
-          pending.future.completeExceptionally(failure);
-        }
-      }
-    }
-
-    void expire() {
-      for (Proposal pending : batch) {
-        long graceNanos = applying ? pending.grace.toNanos() : 0;
-        if (pending.deadline.remainingNanos() <= -graceNanos && !pending.future.isDone()) {
-          pending.future.completeExceptionally(
-              new OutcomeUnknownException(group + ": proposed, not applied before the deadline"));
-        }
+        batch.fail(failure);
       }
     }
 
@@ -475,15 +370,15 @@ public final class ProposalQueue {
       if (!finished.compareAndSet(false, true)) {
         return false;
       }
-      for (Proposal pending : batch) {
+      for (Proposal pending : batch.proposals()) {
         settle(pending);
       }
-      inFlightBatches.remove(this);
-      int waits = commands.get() - inFlightCommands.addAndGet(-batch.size());
-      delay.replied(sentNanos, batch.size(), waits);
-      large.replied(firstBytes(), delay.now() - sentNanos);
-      inFlight.decrementAndGet();
-      large.ended(this);
+      flight.remove(batch);
+      timing.replied(batch);
+      large.replied(batch.firstBytes(), timing.now() - batch.sentNanos());
+      // Not earlier, or another thread would send the next entry without its delay.
+      flight.vacate();
+      large.ended(batch);
       pump();
       return true;
     }

@@ -118,7 +118,7 @@ class EntryOverlapTest {
     IntStream.range(0, clients).forEach(client -> repeat(clients * MILLI));
     int written = 0;
     for (int sync = 0; sync < 20; sync++) {
-      delay.logLag().written(written);
+      queue.written(written, 0);
       int taken = Math.min(256, sink.sent.size() - written);
       run(syncMillis * MILLI);
       assertThat(sink.sent.size() - written).isLessThan(700);

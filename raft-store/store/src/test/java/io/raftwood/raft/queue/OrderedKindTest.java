@@ -7,6 +7,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.entry.BundleCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,8 @@ class OrderedKindTest {
   private static final Command TAKE = Command.of(9, Bytes.utf8("take"));
   private static final Command OTHER = Command.of(9, Bytes.utf8("other"));
 
-  private final FairQueue turns = new FairQueue(() -> 0);
+  private final List<Proposal> waiting = new ArrayList<>();
+  private final FairQueue turns = new FairQueue(waiting, () -> 0);
   private final CommandCosts costs =
       new CommandCosts(command -> command.equals(TAKE) ? Command.ORDERED_KIND : 1, () -> 0);
 
@@ -49,7 +51,7 @@ class OrderedKindTest {
     Proposal proposal =
         new Proposal(
             bundle, Deadline.after(Duration.ZERO), Duration.ZERO, costs.estimate(bundle), false);
-    turns.waiting.add(proposal);
+    waiting.add(proposal);
     return proposal;
   }
 }

@@ -286,7 +286,7 @@ class ProposalQueueTest {
         .containsExactly(8 << 20, "behind it".length());
     assertThat(memory.usage().slots()).isEqualTo(1);
 
-    queue.largeEntryWritten();
+    queue.written(1, 1);
     assertThat(memory.usage().slots()).as("its apply will need the slot").isZero();
   }
 
@@ -295,9 +295,7 @@ class ProposalQueueTest {
     RecordingSink refusing =
         new RecordingSink(outcome -> outcome.failed(new OverloadedException("no")));
 
-    assertThat(
-            queue(EAGER, refusing)
-                .submit(Command.of(9, payload(8 << 20)), LATER))
+    assertThat(queue(EAGER, refusing).submit(Command.of(9, payload(8 << 20)), LATER))
         .isCompletedExceptionally();
     assertThat(memory.usage()).isEqualTo(new WorkingMemory.Usage(0, 0, 0));
   }

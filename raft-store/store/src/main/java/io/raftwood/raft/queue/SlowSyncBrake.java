@@ -1,11 +1,12 @@
 package io.raftwood.raft.queue;
 
 /**
- * How many applied entries a leader has not written yet. It commits without its own disk, but JRaft
- * writes at most 256 entries with one sync, and refuses more when 1,024 wait. So a leader with slow
- * syncs pauses after each entry, and its entries become fewer and larger. Thread-safe.
+ * Slows a leader down that has applied many entries which it has not written yet. It commits
+ * without its own disk, but JRaft writes at most 256 entries with one sync, and refuses more when
+ * 1,024 wait. So a leader with slow syncs pauses after each entry, and its entries become fewer and
+ * larger. Thread-safe.
  */
-public final class LogLag {
+final class SlowSyncBrake {
   private static final long ENTRIES_WITHOUT_PAUSE = 128;
   private static final long PAUSE_NANOS_PER_ENTRY = 50_000;
 
@@ -15,12 +16,12 @@ public final class LogLag {
   private volatile long writtenIndex = Long.MAX_VALUE;
   private volatile long pauseEndsNanos;
 
-  LogLag(long nowNanos) {
+  SlowSyncBrake(long nowNanos) {
     pauseEndsNanos = nowNanos;
   }
 
   /** The entries up to {@code index} are on this replica's disk. */
-  public void written(long index) {
+  void written(long index) {
     writtenIndex = index;
   }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The only commands that may enter the log while a purge holds the others back. Thread-safe. */
-final class Reservation {
+final class PurgeReservation {
   /** What the cheap commands beside one purge may cost together. */
   private static final long CHEAP_NANOS = 2_000_000;
 
@@ -14,7 +14,7 @@ final class Reservation {
   private final boolean withCheap;
   private volatile List<Proposal> admitted = List.of();
 
-  Reservation(Command purge, boolean withCheap) {
+  PurgeReservation(Command purge, boolean withCheap) {
     this.purge = purge;
     this.withCheap = withCheap;
   }
