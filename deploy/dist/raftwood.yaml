@@ -1,4 +1,4 @@
-# Configuration of one Raftwood node. Every setting: docs/operations/configuration.md, or "raftwood config docs".
+# Configuration of one Raftwood node. Every setting: docs/reference/configuration.md, or "raftwood config docs".
 # Checked by:  raftwood config validate --config /etc/raftwood/raftwood.yaml
 #
 # As it stands this node is a cluster of its own on loopback. For three nodes: name them, bind http.host and raft.host

@@ -57,8 +57,7 @@ final class ConfigCommand extends CommandGroup {
   @Command(
       name = "docs",
       mixinStandardHelpOptions = true,
-      description =
-          "Prints docs/operations/configuration.md: every setting, its range and default.")
+      description = "Prints docs/reference/configuration.md: every setting, its range and default.")
   void docs() {
     PrintWriter out = spec.commandLine().getOut();
     out.print(SettingsDocument.markdown());

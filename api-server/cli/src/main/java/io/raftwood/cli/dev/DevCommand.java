@@ -92,8 +92,7 @@ public final class DevCommand implements Runnable {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description =
-          "A setting of all nodes; may be repeated. See docs/operations/configuration.md.")
+      description = "A setting of all nodes; may be repeated. See docs/reference/configuration.md.")
   private List<String> flags = new ArrayList<>();
 
   // One option for all forms of the command: "dev --data DIR stop" and "dev stop --data DIR".

@@ -22,7 +22,7 @@ public final class ConfigOptions {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Overrides one setting; may be repeated. See docs/operations/configuration.md.")
+      description = "Overrides one setting; may be repeated. See docs/reference/configuration.md.")
   private List<String> flags = new ArrayList<>();
 
   @Option(

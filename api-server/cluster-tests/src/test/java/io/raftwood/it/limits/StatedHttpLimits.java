@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The limits of {@code docs/api}. */
+/** The limits of HTTP requests, in {@code docs/api} and {@code docs/reference/limits.md}. */
 final class StatedHttpLimits {
   private static final int BODY = 32 * MIB;
   private static final String PUT = "{\"call\":\"put\",\"key\":\"%s\",\"val\":\"%s\"}\n";

@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/**
- * The limits of lists and streams in {@code docs/redis/commands.md}, and of {@code
- * docs/redis/blocking.md}.
- */
+/** The limits of lists, streams and blocking calls in {@code docs/reference/limits.md}. */
 final class StatedQueueLimits {
   private static final int MANY = 100_000;
   private static final int WRITTEN = 500_000;

@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/**
- * The limits of {@code docs/redis/commands.md} and {@code docs/redis/lua.md}, but for lists and
- * streams.
- */
+/** The limits of Redis commands in {@code docs/reference/limits.md}, but for lists and streams. */
 final class StatedRedisLimits {
   private static final int VALUE = 32 * MIB - 1;
   private static final int MANY = 100_000;

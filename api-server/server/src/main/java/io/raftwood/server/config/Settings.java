@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of all settings: the single source for the loader, {@code config print}, {@code
- * docs/operations/configuration.md} and the tests of the defaults. The settings are declared in the
+ * docs/reference/configuration.md} and the tests of the defaults. The settings are declared in the
  * record of each section of the configuration file.
  */
 public final class Settings {

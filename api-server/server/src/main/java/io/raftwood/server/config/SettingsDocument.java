@@ -1,6 +1,6 @@
 package io.raftwood.server.config;
 
-/** The table of settings as the Markdown page {@code docs/operations/configuration.md}. */
+/** The table of settings as the Markdown page {@code docs/reference/configuration.md}. */
 public final class SettingsDocument {
   private static final String HEAD =
       """

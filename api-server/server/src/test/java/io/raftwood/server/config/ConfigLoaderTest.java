@@ -381,7 +381,7 @@ class ConfigLoaderTest {
 
   @Test
   void documentationIsTheTable() throws IOException {
-    GeneratedPage.assertCurrent("docs/operations/configuration.md", SettingsDocument.markdown());
+    GeneratedPage.assertCurrent("docs/reference/configuration.md", SettingsDocument.markdown());
   }
 
   private static <T> String canonical(Setting<T> setting) {

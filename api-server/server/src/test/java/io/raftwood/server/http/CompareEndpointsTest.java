@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code get2 hget2 zscore2 sismember2}: docs/api/hustdb.md, "Comparisons". */
+/** {@code get2 hget2 zscore2 sismember2}: docs/api/replicas.md, "Comparisons". */
 class CompareEndpointsTest {
   private TestServer server;
 

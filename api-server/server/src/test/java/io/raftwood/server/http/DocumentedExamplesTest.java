@@ -31,8 +31,8 @@ class DocumentedExamplesTest {
       value = {
         "hustdb.md|## Hashes, sets, sorted sets|15",
         "hustdb.md|## The cache|15",
-        "hustdb.md|## Listings and statistics|15",
-        "range.md|# Range scans|10",
+        "range.md|## Listings and statistics|15",
+        "range.md|# Range scans and listings|10",
         "watch.md|## Long polling|7"
       })
   void examplesAreRespondedAsThePageSays(String name, String title, int atLeast)
@@ -40,7 +40,7 @@ class DocumentedExamplesTest {
     String heading = title + "\n";
     String page = Files.readString(PAGES.resolve(name));
     String from = page.substring(page.indexOf(heading) + heading.length());
-    String section = from.substring(0, from.indexOf("\n## "));
+    String section = from.split("\n## ", 2)[0];
     int played = 0;
     try (TestServer server = new TestServer(TestServer.settings());
         RawClient client = server.connect()) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code Sync}, {@code sync_status}, {@code sync_alive}: docs/api/hustdb.md, "Sync". */
+/** {@code Sync}, {@code sync_status}, {@code sync_alive}: docs/api/replicas.md, "Sync". */
 class SyncEndpointsTest {
   private static final List<String> WRITES =
       List.of(

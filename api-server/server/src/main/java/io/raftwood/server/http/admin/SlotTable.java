@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * hustdb's load balance table: which two hosts, master1 and master2, serve which slots. Its rules
- * are those of docs/api/hustdb.md, "The slot table". A value; {@link SlotTableJson} reads and
+ * are those of docs/api/replicas.md, "The slot table". A value; {@link SlotTableJson} reads and
  * writes it.
  *
  * @param items in slot order

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 
 /**
- * {@code get_table} and {@code set_table}: docs/api/hustdb.md, "The slot table". The ids of the
+ * {@code get_table} and {@code set_table}: docs/api/replicas.md, "The slot table". The ids of the
  * handshake are kept by the meta group, so that any node may issue one and any node redeem it. Runs
  * on I/O threads.
  */
