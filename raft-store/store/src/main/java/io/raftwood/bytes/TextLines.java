@@ -10,19 +10,18 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A line reader for user-written text: UTF-8 or UTF-16, with or without a byte-order mark, lines
- * ended by LF, CRLF or CR, the last one also by nothing. Empty lines at the end do not count.
- * Anything else is refused, never replaced.
+ * A line reader for user-written text: UTF-8, or UTF-16 that begins with a byte-order mark. Lines
+ * end with LF or CRLF, the last one also with nothing. Empty lines at the end do not count.
+ * Anything else is refused, never guessed or replaced.
  *
  * <p>Reads no further than to the end of a line that is asked for, as far as the input allows, and
  * holds little more than that line. Methods throw {@link UnreadableTextException}, whose message
  * names the text and the line. Not thread-safe.
  */
 public final class TextLines implements Closeable {
-  /** After this many bytes without a LF, a CR among them is taken to be the line end. */
+  /** The most that is read ahead, for the first line feed or behind empty lines. */
   private static final int HEAD_BYTES = 1 << 20;
 
-  private static final int ENCODING_BYTES = 4096;
   private static final int READ_BYTES = 1 << 16;
 
   private final InputStream in;
@@ -35,8 +34,6 @@ public final class TextLines implements Closeable {
   private boolean atEnd;
 
   private TextEncoding encoding;
-  private char lineEnd = '\n';
-  private boolean lineEndKnown;
   private long lines;
   private long bytes;
 
@@ -100,11 +97,10 @@ public final class TextLines implements Closeable {
   /** The next line without its end; none at the end of the text. */
   public Optional<String> next() {
     begin();
-    int length = lengthOfLine();
+    int length = lengthOfLine((long) lineBytesMax * encoding.unit());
     if (length <= encoding.unit() && !isFollowed()) {
       return Optional.empty();
     }
-    lineEndKnown = true;
     lines++;
     if (length > (long) lineBytesMax * encoding.unit()) {
       throw new UnreadableTextException(at(lines) + " is longer than " + lineBytesMax + " bytes");
@@ -129,6 +125,18 @@ public final class TextLines implements Closeable {
       }
     }
     return text.toString();
+  }
+
+  /**
+   * The whole text, for an ASCII format that ignores what surrounds its blocks: invalid bytes are
+   * replaced, and later marks are kept. The caller limits the size.
+   */
+  public String wholeLeniently() {
+    begin();
+    while (!atEnd) {
+      fill();
+    }
+    return new String(buffer, from, to - from, encoding.charset());
   }
 
   @Override
@@ -157,71 +165,58 @@ public final class TextLines implements Closeable {
               + " begins with a byte-order mark, as happens when files are concatenated;"
               + " delete the mark");
     }
-    if (lineEnd == '\r' && line.indexOf('\n') >= 0) {
-      throw new UnreadableTextException(
-          at(lines)
-              + " ends with a line feed, but earlier lines end with a carriage return; use"
-              + " one kind of line ending");
-    }
-    boolean both = lineEnd == '\n' && line.endsWith("\r");
-    return both ? line.substring(0, line.length() - 1) : line;
+    return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
   }
 
-  /** Detects the encoding from the first line and whatever else is buffered. */
+  /** Reads the mark, and refuses a text whose first line shows that all of it would be misread. */
   private void begin() {
     if (encoding != null) {
       return;
     }
-    int seen = 0;
-    while (!atEnd && to < ENCODING_BYTES && !hasLineFeed(seen)) {
-      seen = to;
+    // A typed line may be shorter than a mark, which never begins with ASCII.
+    while (!atEnd && (to == 0 || buffer[0] < 0 && to < TextEncoding.MARK_BYTES_MAX)) {
       fill();
     }
-    Bytes head = Bytes.wrap(Arrays.copyOf(buffer, Math.min(to, ENCODING_BYTES)));
-    encoding = TextEncoding.of(head);
+    encoding = TextEncoding.of(Bytes.wrap(Arrays.copyOf(buffer, to)));
     from = encoding.mark();
     bytes = from;
+    int length = lengthOfLine(HEAD_BYTES);
+    // The zero of a little-endian line feed comes after it.
+    if (encoding.mark() == 0 && has('\0', Math.min(from + length + 2, to))) {
+      throw new UnreadableTextException(
+          at(1)
+              + " has a zero byte, as binary data and UTF-16 without a byte-order mark do;"
+              + " save it as UTF-8 text");
+    }
+    if (from + length == to && has('\r', to - encoding.unit())) {
+      throw new UnreadableTextException(
+          at(1) + " ends with a carriage return (CR) alone; save it with LF or CRLF line endings");
+    }
   }
 
-  private boolean hasLineFeed(int start) {
-    for (int i = start; i < to; i++) {
-      if (buffer[i] == '\n') {
+  private boolean has(char wanted, int end) {
+    for (int i = from; i + encoding.unit() <= end; i += encoding.unit()) {
+      if (unit(i) == wanted) {
         return true;
       }
     }
     return false;
   }
 
-  /** Number of bytes from {@code from} to the end of the line or of the text. */
-  private int lengthOfLine() {
+  /** Bytes from {@code from} to the end of the line or of the text, or more than {@code most}. */
+  private int lengthOfLine(long most) {
     int length = 0;
     while (true) {
       for (; from + length + encoding.unit() <= to; length += encoding.unit()) {
-        if (unit(from + length) == lineEnd) {
+        if (unit(from + length) == '\n') {
           return length;
         }
       }
-      if (!lineEndKnown && (atEnd || length >= HEAD_BYTES)) {
-        lineEndKnown = true;
-        lineEnd = hasReturn() ? '\r' : '\n';
-        length = 0;
-      } else if (atEnd || length > (long) lineBytesMax * encoding.unit()) {
+      if (atEnd || length > most) {
         return to - from;
-      } else {
-        fill();
       }
+      fill();
     }
-  }
-
-  /** Whether the buffer has a CR that cannot be the start of a CRLF. */
-  private boolean hasReturn() {
-    int last = atEnd ? to : to - encoding.unit();
-    for (int i = from; i + encoding.unit() <= last; i += encoding.unit()) {
-      if (unit(i) == '\r') {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Whether anything but line ends follows. */

@@ -1,10 +1,11 @@
 package io.raftwood.tls;
 
 import io.raftwood.bytes.IoErrors;
+import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.UnreadableTextException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,10 +31,10 @@ import java.util.regex.Pattern;
  * with other text between them.
  */
 public final class PemFile {
-  private static final long BYTES_MAX = 1 << 20;
+  private static final int BYTES_MAX = 1 << 20;
 
   /** A comment line; blanks or a byte-order mark may precede it. */
-  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\xbb-\\xff]{0,80}#.*");
+  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\ufeff]{0,80}#.*");
 
   private static final Pattern CERTIFICATE = block("(?:X509 |TRUSTED )?CERTIFICATE");
   private static final Pattern KEY = block("(?:[A-Z]+ )?PRIVATE KEY");
@@ -140,9 +141,11 @@ public final class PemFile {
       if (Files.size(file) > BYTES_MAX) {
         throw new BadCertificateException(file + ": longer than 1 MiB, so it is not a PEM file");
       }
-      // PEM is ASCII, and so is UTF-16 without its zeros. Text around it may have any encoding.
-      String text = Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
-      return COMMENT.matcher(text).replaceAll("");
+      try (TextLines text = TextLines.of(file, BYTES_MAX)) {
+        return COMMENT.matcher(text.wholeLeniently()).replaceAll("");
+      }
+    } catch (UnreadableTextException e) {
+      throw new BadCertificateException(e.getMessage() + " (a PEM file is expected)", e);
     } catch (NoSuchFileException e) {
       throw new BadCertificateException(file + ": there is no such file", e);
     } catch (IOException e) {

@@ -23,7 +23,7 @@ class TextLinesTest {
   private static final String MARK = "\ufeff";
   private static final List<Charset> ENCODINGS =
       List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
-  private static final List<String> LINE_ENDS = List.of("\n", "\r\n", "\r");
+  private static final List<String> LINE_ENDS = List.of("\n", "\r\n");
   private static final List<String> PIECES =
       List.of("a", "key", "\t", " ", "ö", "é", "中文", "上", "😀", "{\"a\":1}", "ਅ", "%0A", "\u2028");
 
@@ -44,20 +44,34 @@ class TextLinesTest {
   }
 
   @Test
-  void knowsTextWithoutMarkByItsZeroBytes() {
-    String text = "node:\n  name: Köln Āraiši\n";
-    for (Charset encoding : ENCODINGS) {
-      assertThat(read(text.getBytes(encoding))).containsExactly("node:", "  name: Köln Āraiši");
-      assertThat(read("x\n".getBytes(encoding))).containsExactly("x");
-      assertThat(read("secret".getBytes(encoding))).containsExactly("secret");
+  void refusesUtf16WithoutAMark() {
+    for (String text : List.of("node:\n  name: Köln\n", "Köln\r\n", "secret", "x", "中\n", "\na")) {
+      assertThat(read(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(text.lines().toList());
+      for (Charset encoding : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+        assertRefused(text.getBytes(encoding), 1, "UTF-16 without a byte-order mark");
+      }
     }
   }
 
   @Test
-  void takesZeroCharactersForWhatTheyAre() {
+  void refusesLinesThatEndWithACarriageReturnAlone() {
+    for (Charset encoding : ENCODINGS) {
+      for (String text : List.of("a\rb", "a\rb\r", "a\r\r", "line\r".repeat(300_000))) {
+        byte[] saved = (MARK + text).getBytes(encoding);
+        assertRefused(saved, 1, "(CR) alone; save it with LF or CRLF");
+        assertThatThrownBy(() -> lines(new ByteArrayInputStream(saved)).goOnBehind(1, 2))
+            .hasMessageContaining("(CR) alone");
+      }
+    }
+  }
+
+  @Test
+  void takesZeroCharactersAfterAMarkOrAFirstLineForWhatTheyAre() {
     for (String line : List.of("a\0b\0c", "key\0", "ke\0", "\0key", "a\0\0b")) {
-      assertThat(read((line + "\nnext\n").getBytes(StandardCharsets.UTF_8)))
+      assertThat(read((MARK + line + "\nnext\n").getBytes(StandardCharsets.UTF_8)))
           .containsExactly(line, "next");
+      assertThat(read(("first\nx" + line).getBytes(StandardCharsets.UTF_8)))
+          .containsExactly("first", "x" + line);
     }
   }
 
@@ -82,7 +96,8 @@ class TextLinesTest {
   @Test
   void refusesOtherEncodingsByTheLine() {
     assertRefused("a\nb\nK\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1), 3, "not UTF-8");
-    assertRefused(new byte[] {'a', 0, '\n', 0, 1, (byte) 0xd8, '\n', 0}, 2, "not valid UTF-16");
+    assertRefused(
+        new byte[] {-1, -2, 'a', 0, '\n', 0, 1, (byte) 0xd8, '\n', 0}, 2, "not valid UTF-16");
     assertRefused(new byte[] {'a', '\n', (byte) 0xc0, (byte) 0x80}, 2, "not UTF-8");
     assertRefused((MARK + MARK + "a").getBytes(StandardCharsets.UTF_8), 1, "byte-order mark");
     assertRefused(("a\n" + MARK + "b").getBytes(StandardCharsets.UTF_8), 2, "byte-order mark");

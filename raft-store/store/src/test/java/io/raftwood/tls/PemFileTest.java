@@ -46,6 +46,20 @@ class PemFileTest {
   }
 
   @Test
+  void whatWouldNeedAGuessIsRefusedWithItsCause() throws IOException {
+    String ca = Files.readString(NODE.ca());
+    Path unmarked = Files.write(dir.resolve("unmarked"), ca.getBytes(UTF_16LE));
+    Path returns = Files.writeString(dir.resolve("returns"), ca.replace('\n', '\r'));
+
+    assertThatExceptionOfType(BadCertificateException.class)
+        .isThrownBy(() -> PemFile.certificates(unmarked))
+        .withMessageContaining("UTF-16 without a byte-order mark");
+    assertThatExceptionOfType(BadCertificateException.class)
+        .isThrownBy(() -> PemFile.certificates(returns))
+        .withMessageContaining("(CR) alone");
+  }
+
+  @Test
   void whatIsCommentedOutDoesNotCount() throws IOException {
     String removed = Files.readString(NODE.certificate()).replaceAll("(?m)^", "# ");
     Path file =

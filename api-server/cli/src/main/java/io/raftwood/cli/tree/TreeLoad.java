@@ -120,15 +120,17 @@ final class TreeLoad implements Callable<Integer> {
   }
 
   private int load(TreeSession session, Bytes name, LoadChunks chunks, LoadProgress progress) {
-    if (create) {
-      session.send(write("create", name, WriteOptions.randomKey()).withField("tree_id", name));
-    }
     String key = WriteOptions.randomKey();
     long lines = 0;
     long inserted = 0;
     long existing = 0;
     try {
-      for (var chunk = chunks.next(); chunk.isPresent(); chunk = chunks.next()) {
+      // A file that cannot be read must not leave an empty tree behind.
+      var first = chunks.next();
+      if (create) {
+        session.send(write("create", name, WriteOptions.randomKey()).withField("tree_id", name));
+      }
+      for (var chunk = first; chunk.isPresent(); chunk = chunks.next()) {
         JSONObject counts = send(session, name, chunk.get(), key);
         lines = chunk.get().lastLine();
         inserted += counts.getLongValue("inserted");

@@ -111,6 +111,15 @@ class TreeLoadTest {
   }
 
   @Test
+  void aFileThatIsRefusedCreatesNoTree() throws IOException {
+    Path file = Files.writeString(dir.resolve("mac.txt"), "a\tb\rc\td\r");
+    CliRun run = CliRun.of(args("load", "mac", "--create", "--plain", file.toString()));
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains(file + ": line 1 ends with a carriage return (CR) alone");
+    assertThat(CliRun.of(args("get", "mac", "a")).err()).contains("there is no such tree");
+  }
+
+  @Test
   void aLineThatIsNotUtf8IsNamedAndWhatIsLoaded() throws IOException {
     byte[] text = "a\tb\nc\td\ne\tröd\n".getBytes(StandardCharsets.ISO_8859_1);
     Path file = Files.write(dir.resolve("old.txt"), text);
