@@ -2,6 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
@@ -11,8 +12,6 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -173,7 +172,7 @@ final class DatabasesCommand implements Callable<Integer> {
     }
     String place =
         group
-            .map(name -> "&group=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+            .map(name -> "&group=" + PercentEncoder.URL.encode(Bytes.utf8(name)))
             .or(() -> slot.map(number -> "&slot=" + number))
             .orElse("");
     return change(

@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
@@ -16,8 +17,6 @@ import io.raftwood.json.RecordJson;
 import io.raftwood.server.response.GroupResponse;
 import io.raftwood.server.response.NodeResponse;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +49,7 @@ final class PlacementClient {
 
   /** {@code name=value} of a query, with {@code value} encoded. */
   static String parameter(String name, String value) {
-    return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+    return name + "=" + PercentEncoder.URL.encode(Bytes.utf8(value));
   }
 
   /** Requests a change, prints it and optionally waits for it; returns the exit code. */

@@ -3,6 +3,7 @@ package io.raftwood.cli.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.Retry;
@@ -86,9 +87,9 @@ final class TopCommand implements Callable<Integer> {
         throw CommandFailedException.usage("--db must be within 0 to 15");
       }
       return "prefix="
-          + ApiRequest.encoded(Bytes.utf8(prefix))
+          + PercentEncoder.URL.encode(Bytes.utf8(prefix))
           + "&separator="
-          + ApiRequest.encoded(Bytes.utf8(separator))
+          + PercentEncoder.URL.encode(Bytes.utf8(separator))
           + database.map(number -> "&db=" + number).orElse("");
     }
   }

@@ -2,8 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.node.TextTable;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.server.config.Units;
 import java.util.Base64;
 import java.util.List;

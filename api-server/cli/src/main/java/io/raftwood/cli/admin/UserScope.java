@@ -1,14 +1,14 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.level.Feature;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -49,7 +49,7 @@ final class UserScope {
     channels.ifPresent(given -> requireLevel(calls, Feature.USER_CHANGES, "--channels"));
     return databases.map(text -> "&databases=" + text).orElse("")
         + channels
-            .map(text -> "&channels=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
+            .map(text -> "&channels=" + PercentEncoder.URL.encode(Bytes.utf8(text)))
             .orElse("");
   }
 

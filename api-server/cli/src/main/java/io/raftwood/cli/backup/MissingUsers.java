@@ -6,6 +6,7 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Target;
+import io.raftwood.cli.text.ShellWord;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,7 +37,7 @@ record MissingUsers(List<JSONObject> users) {
     for (JSONObject user : users) {
       out.println(
           "  raftwood user add "
-              + quoted(user.getString(NAME))
+              + ShellWord.of(user.getString(NAME))
               + option("--role", user, "roles")
               + option("--databases", user, "databases")
               + option("--channels", user, "channels"));
@@ -50,10 +51,6 @@ record MissingUsers(List<JSONObject> users) {
     }
     String values =
         user.getJSONArray(field).stream().map(String::valueOf).collect(Collectors.joining(","));
-    return " " + name + " " + quoted(values.isEmpty() ? "none" : values);
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w,.:@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return " " + name + " " + ShellWord.of(values.isEmpty() ? "none" : values);
   }
 }

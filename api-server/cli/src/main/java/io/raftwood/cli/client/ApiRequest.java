@@ -1,6 +1,7 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import java.util.Optional;
 
 /**
@@ -25,9 +26,7 @@ public record ApiRequest(
     Retry retry) {
   private static final String BYTES = "application/octet-stream";
   private static final String FORM = "application/x-www-form-urlencoded";
-  private static final String UNRESERVED =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
-  private static final String DIGITS = "0123456789ABCDEF";
+  private static final PercentEncoder BRACES = PercentEncoder.reserving("{}");
 
   public ApiRequest {
     method = method.equals("GET") && !body.isEmpty() ? "POST" : method;
@@ -62,7 +61,7 @@ public record ApiRequest(
   }
 
   public ApiRequest with(String name, Bytes value) {
-    return withPlain(name, encoded(value));
+    return withPlain(name, PercentEncoder.URL.encode(value));
   }
 
   public ApiRequest with(String name, String value) {
@@ -75,7 +74,7 @@ public record ApiRequest(
 
   /** Adds a parameter in which nodes decode only braces; the rest must be URL-safe. */
   public ApiRequest withPlain(String name, String value) {
-    String more = joined(query, name, value.replace("{", "%7B").replace("}", "%7D"));
+    String more = joined(query, name, BRACES.encode(Bytes.utf8(value)));
     return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry);
   }
 
@@ -89,7 +88,7 @@ public record ApiRequest(
 
   /** Adds a field to the form-encoded body. The request must have no other kind of body. */
   public ApiRequest withField(String name, Bytes value) {
-    Bytes form = Bytes.utf8(joined(body.toUtf8(), name, encoded(value)));
+    Bytes form = Bytes.utf8(joined(body.toUtf8(), name, PercentEncoder.URL.encode(value)));
     return new ApiRequest(target, method, path, query, form, FORM, idempotencyKey, retry);
   }
 
@@ -109,18 +108,5 @@ public record ApiRequest(
   /** Path and query. */
   public String uri() {
     return query.isEmpty() ? path : path + "?" + query;
-  }
-
-  /** {@code value} percent-encoded. */
-  public static String encoded(Bytes value) {
-    StringBuilder text = new StringBuilder(value.length());
-    for (byte unit : value.unsafeArray()) {
-      if (UNRESERVED.indexOf(unit & 0xff) >= 0) {
-        text.append((char) unit);
-      } else {
-        text.append('%').append(DIGITS.charAt(unit >> 4 & 0xf)).append(DIGITS.charAt(unit & 0xf));
-      }
-    }
-    return text.toString();
   }
 }

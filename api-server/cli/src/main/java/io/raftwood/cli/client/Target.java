@@ -1,7 +1,8 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.cli.text.ShellWord;
 
 /**
  * The subject of a request, for messages.
@@ -25,7 +26,7 @@ public record Target(String text, String reading, String listing) {
 
   /** A name as an argument in a command that a message proposes. */
   public static String argument(Bytes name) {
-    return shortened(PrintableBytes.argument(name));
+    return shortened(ShellWord.argument(name));
   }
 
   private static String shortened(String text) {

@@ -14,8 +14,8 @@ import io.raftwood.server.config.NodeConfig;
 import io.raftwood.server.config.RaftConfig;
 import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.config.Setting;
+import io.raftwood.storage.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A development cluster in a directory: for each node {@code n1.yaml}, {@code n1.pid}, {@code
@@ -226,27 +225,16 @@ record DevCluster(List<DevNode> nodes, int groups) {
   void delete() {
     try {
       for (DevNode node : nodes) {
-        deleteTree(node.dataDir());
+        DurableFiles.deleteTree(node.dataDir());
         Files.deleteIfExists(node.pidFile());
         Files.deleteIfExists(node.logFile());
       }
       for (DevNode node : nodes) {
         Files.deleteIfExists(node.configFile());
       }
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       throw new CommandFailedException(
           ExitCode.FAILED, "cannot delete the old cluster: " + IoErrors.describe(e));
-    }
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
-    }
-    try (Stream<Path> paths = Files.walk(root)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
     }
   }
 }

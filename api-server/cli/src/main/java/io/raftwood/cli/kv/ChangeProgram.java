@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.Cell;
-import io.raftwood.cli.text.PrintableBytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -95,6 +94,6 @@ final class ChangeProgram {
   private static Optional<String> text(Bytes bytes) {
     return bytes.length() > VARIABLE_BYTES_MAX
         ? Optional.empty()
-        : PrintableBytes.utf8(bytes).filter(text -> text.indexOf(0) < 0);
+        : bytes.text().filter(text -> text.indexOf(0) < 0);
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.text.Cell;
@@ -39,7 +40,7 @@ record RecordRef(Target target, UnaryOperator<ApiRequest> parameters, List<Cell>
   }
 
   static RecordRef scoredMember(String table, Bytes member) {
-    boolean inBody = ApiRequest.encoded(member).length() > MEMBER_IN_QUERY_MAX;
+    boolean inBody = PercentEncoder.URL.encode(member).length() > MEMBER_IN_QUERY_MAX;
     return inTable(KvTarget.scored(table, member), table, Cell.of("member", member), inBody);
   }
 

@@ -1,6 +1,7 @@
 package io.raftwood.cli.text;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.raftwood.cli.tree;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.client.ApiRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
@@ -75,6 +75,6 @@ final class LoadChunks {
     int tab = line.indexOf('\t');
     Bytes key = Bytes.utf8(tab < 0 ? line : line.substring(0, tab));
     Bytes value = tab < 0 ? form.value : Bytes.utf8(line.substring(tab + 1));
-    return Bytes.utf8(ApiRequest.encoded(key) + "\t" + ApiRequest.encoded(value));
+    return Bytes.utf8(PercentEncoder.URL.encode(key) + "\t" + PercentEncoder.URL.encode(value));
   }
 }

@@ -3,6 +3,7 @@ package io.raftwood.cli.tree;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
@@ -43,7 +44,7 @@ record TreeRangeScan(TreeSession session, ApiRequest request, boolean encoded) {
 
   private void print(Bytes key, Bytes value) {
     if (encoded) {
-      session.line(ApiRequest.encoded(key) + "\t" + ApiRequest.encoded(value));
+      session.line(PercentEncoder.URL.encode(key) + "\t" + PercentEncoder.URL.encode(value));
     } else {
       session.row(List.of(Cell.of("key", key), Cell.of("value", value)));
     }

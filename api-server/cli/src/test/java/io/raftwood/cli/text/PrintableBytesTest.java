@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -71,10 +72,10 @@ class PrintableBytesTest {
 
   @Test
   void argumentsInHintsAreQuotedForAShell() {
-    assertThat(PrintableBytes.argument(Bytes.utf8("user:1"))).isEqualTo("user:1");
-    assertThat(PrintableBytes.argument(Bytes.utf8("it's $HOME"))).isEqualTo("'it'\\''s $HOME'");
-    assertThat(PrintableBytes.argument(Bytes.utf8("a\nb"))).isEqualTo("--encoding hex 610a62");
-    assertThat(PrintableBytes.argument(Bytes.of(0xff))).isEqualTo("--encoding hex ff");
-    assertThat(PrintableBytes.argument(Bytes.utf8("-x"))).isEqualTo("--encoding hex 2d78");
+    assertThat(ShellWord.argument(Bytes.utf8("user:1"))).isEqualTo("user:1");
+    assertThat(ShellWord.argument(Bytes.utf8("it's $HOME"))).isEqualTo("'it'\\''s $HOME'");
+    assertThat(ShellWord.argument(Bytes.utf8("a\nb"))).isEqualTo("--encoding hex 610a62");
+    assertThat(ShellWord.argument(Bytes.of(0xff))).isEqualTo("--encoding hex ff");
+    assertThat(ShellWord.argument(Bytes.utf8("-x"))).isEqualTo("--encoding hex 2d78");
   }
 }

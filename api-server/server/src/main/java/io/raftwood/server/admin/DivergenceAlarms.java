@@ -3,6 +3,7 @@ package io.raftwood.server.admin;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.Alarm;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
@@ -137,12 +138,8 @@ public final class DivergenceAlarms implements DivergenceListener {
     if (!id.table().isEmpty()) {
       text.append("table '").append(id.table().toUtf8()).append("' ");
     }
-    text.append('\'');
     int length = Math.min(NAME_SHOWN, id.name().length());
-    for (int i = 0; i < length; i++) {
-      int one = id.name().at(i);
-      text.append(one > ' ' && one < 0x7f ? "" + (char) one : String.format("\\x%02x", one));
-    }
+    text.append('\'').append(PrintableBytes.escaped(id.name().slice(0, length)));
     return text.append(length < id.name().length() ? "...'" : "'").toString();
   }
 

@@ -9,6 +9,7 @@ import io.raftwood.server.config.CacheConfig;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskMeter;
 import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.storage.DurableFiles;
 import io.raftwood.storage.TabletStore;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -182,10 +182,8 @@ final class CacheMemory implements AutoCloseable {
   /** Deletes all of {@code group}, whose replica must not run. */
   void destroy(String group) {
     tablets.destroy(group);
-    try (Stream<Path> paths = Files.walk(raft(group).path())) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
+    try {
+      DurableFiles.deleteTree(raft(group).path());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete what is left of " + group, e);
     }

@@ -1,8 +1,8 @@
 package io.raftwood.server.client;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import java.net.InetSocketAddress;
-import java.util.HexFormat;
 
 /**
  * A change, or an attempt at one, for the {@link AuditLog}.
@@ -22,22 +22,14 @@ public record AuditEvent(
     boolean refused,
     String before) {
   private static final int VALUE_BYTES_MAX = 256;
-  private static final HexFormat HEX = HexFormat.of().withUpperCase();
+  private static final PercentEncoder ENCODER = PercentEncoder.reserving("%=\"\\");
 
   /**
    * A space and {@code name=value}. Percent-encoding keeps a value from forging a field or a line.
    */
   public static String field(String name, Bytes value) {
-    StringBuilder text = new StringBuilder(" ").append(name).append('=');
-    for (int i = 0; i < Math.min(value.length(), VALUE_BYTES_MAX); i++) {
-      int next = value.at(i);
-      if (next > ' ' && next <= '~' && "%=\"\\".indexOf(next) < 0) {
-        text.append((char) next);
-      } else {
-        text.append('%').append(HEX.toHexDigits((byte) next));
-      }
-    }
-    return text.append(value.length() > VALUE_BYTES_MAX ? "..." : "").toString();
+    String shown = ENCODER.encode(value.slice(0, Math.min(value.length(), VALUE_BYTES_MAX)));
+    return " " + name + "=" + shown + (value.length() > VALUE_BYTES_MAX ? "..." : "");
   }
 
   /** What its repetitions have in common. Refusals are alike whatever they ask for. */

@@ -3,6 +3,7 @@ package io.raftwood.peer.tls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.raftwood.bytes.PrintableBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -51,11 +52,6 @@ record PeerVerdict(String objection, long unknownSince) {
     long epoch = in.getLong(start + 1);
     in.skipBytes(HEAD_BYTES);
     String text = new String(ByteBufUtil.getBytes(in.readSlice(length)), StandardCharsets.UTF_8);
-    return Optional.of(new PeerVerdict(printable(text), epoch));
-  }
-
-  /** Replaces control characters, because the text is logged. */
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cntrl}", " ");
+    return Optional.of(new PeerVerdict(PrintableBytes.escaped(text), epoch));
   }
 }

@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer.cluster;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Target;
@@ -30,7 +31,10 @@ record TreeEntries(CommandSession session) {
         entries.stream()
             .map(
                 one ->
-                    ApiRequest.encoded(one.key()) + "\t" + ApiRequest.encoded(one.value()) + "\n")
+                    PercentEncoder.URL.encode(one.key())
+                        + "\t"
+                        + PercentEncoder.URL.encode(one.value())
+                        + "\n")
             .collect(Collectors.joining());
     ApiRequest request =
         ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())

@@ -1,10 +1,10 @@
 package io.raftwood.cli.transfer.follow;
 
 import io.raftwood.bytes.IoErrors;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.follow.changes.ChangeLog;
 import io.raftwood.cli.transfer.follow.changes.GroupCheckpoints;
 import io.raftwood.cli.transfer.redis.RedisInfo;

@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;

@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;

@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;

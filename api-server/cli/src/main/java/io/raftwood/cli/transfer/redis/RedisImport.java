@@ -1,10 +1,10 @@
 package io.raftwood.cli.transfer.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.redis.RedisKey.Piece;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import io.raftwood.cli.transfer.state.LeftOutKeys;

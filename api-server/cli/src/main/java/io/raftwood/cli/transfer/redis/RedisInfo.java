@@ -1,6 +1,6 @@
 package io.raftwood.cli.transfer.redis;
 
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.transfer.source.DatabaseChoice;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;

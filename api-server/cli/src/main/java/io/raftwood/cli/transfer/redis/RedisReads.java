@@ -5,7 +5,7 @@ import static io.raftwood.redis.syntax.RespCodec.command;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cli.text.PrintableBytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.transfer.redis.RedisKey.Piece;
 import io.raftwood.document.JsonParser;
 import io.raftwood.kv.KvLimits;

@@ -1,9 +1,9 @@
 package io.raftwood.cli.transfer.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.source.RedisAddress;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import io.raftwood.redis.RedisReply;

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PercentEncoder;
 import java.util.List;
 
 /**
@@ -8,7 +9,7 @@ import java.util.List;
  * a batch must give them this form to mean what a single request means.
  */
 public final class QueryText {
-  private static final String DIGITS = "0123456789ABCDEF";
+  private static final PercentEncoder ENCODER = PercentEncoder.reserving("%&");
 
   private QueryText() {}
 
@@ -19,21 +20,9 @@ public final class QueryText {
       if (text.length() > 0) {
         text.append('&');
       }
-      append(text, Bytes.utf8(parameter.name()));
-      append(text.append('='), parameter.value());
+      text.append(ENCODER.encode(Bytes.utf8(parameter.name())));
+      text.append('=').append(ENCODER.encode(parameter.value()));
     }
     return new RawQuery(text.toString());
-  }
-
-  private static void append(StringBuilder text, Bytes bytes) {
-    for (int i = 0; i < bytes.length(); i++) {
-      int next = bytes.at(i);
-      boolean plain = next > ' ' && next < 0x7f && next != '%' && next != '&';
-      if (plain) {
-        text.append((char) next);
-      } else {
-        text.append('%').append(DIGITS.charAt(next >>> 4)).append(DIGITS.charAt(next & 0xf));
-      }
-    }
   }
 }

@@ -10,6 +10,8 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.config.ConfigException;
+import io.raftwood.server.config.Units;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.RawQuery;
@@ -19,8 +21,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The parser of a watch request; each parameter narrows the filter. An extension of hustdb's API,
@@ -30,7 +30,6 @@ final class WatchParameters {
   /** The longest wait of a long poll; proxies time out sooner or later. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
-  private static final Pattern WAIT = Pattern.compile("([0-9]{1,9})(ms|s|m)");
   private static final String RESUMED = "Last-Event-ID";
 
   private final RequestParameters parameters = new RequestParameters(HustdbDialect.DEFAULT);
@@ -130,16 +129,16 @@ final class WatchParameters {
   }
 
   private static Duration wait(String text) {
-    Matcher parts = WAIT.matcher(text);
-    if (!parts.matches()) {
+    Duration wait;
+    try {
+      wait = Units.parseDuration(text);
+    } catch (ConfigException e) {
       throw malformed("wait");
     }
-    long number = Long.parseLong(parts.group(1));
-    long unit = parts.group(2).equals("ms") ? 1 : parts.group(2).equals("s") ? 1000 : 60_000;
-    if (number * unit > WAIT_MAX.toMillis()) {
+    if (wait.compareTo(WAIT_MAX) > 0) {
       throw malformed("wait");
     }
-    return Duration.ofMillis(number * unit);
+    return wait;
   }
 
   private static RequestRefusedException malformed(String name) {

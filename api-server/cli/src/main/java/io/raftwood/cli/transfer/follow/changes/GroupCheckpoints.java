@@ -2,10 +2,10 @@ package io.raftwood.cli.transfer.follow.changes;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Slot;

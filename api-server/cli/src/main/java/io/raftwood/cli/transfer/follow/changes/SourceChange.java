@@ -1,9 +1,9 @@
 package io.raftwood.cli.transfer.follow.changes;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.RespCodec;

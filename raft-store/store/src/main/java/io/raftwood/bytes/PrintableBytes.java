@@ -1,33 +1,16 @@
-package io.raftwood.cli.text;
+package io.raftwood.bytes;
 
-import io.raftwood.bytes.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /**
- * Printable forms of bytes. Every command needs them for messages, so this class avoids streams and
- * regular expressions, whose first use costs much CPU.
+ * Escapes bytes for messages, logs and headers. Every command needs it, so this class avoids
+ * streams and regular expressions, whose first use costs much CPU.
  */
 public final class PrintableBytes {
-  /** The characters that need no quoting in a shell. */
-  private static final String PLAIN =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.:/@%+=,-";
-
   private PrintableBytes() {}
-
-  /** {@code bytes} as text, if they are UTF-8. */
-  public static Optional<String> utf8(Bytes bytes) {
-    try {
-      ByteBuffer buffer = ByteBuffer.wrap(bytes.unsafeArray());
-      return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(buffer).toString());
-    } catch (CharacterCodingException e) {
-      return Optional.empty();
-    }
-  }
 
   /** Like {@link #escaped(Bytes)}, for the UTF-8 bytes of {@code text}. */
   public static String escaped(String text) {
@@ -39,6 +22,15 @@ public final class PrintableBytes {
    * byte of anything else as {@code \xNN}. So nothing that was stored can command the terminal.
    */
   public static String escaped(Bytes bytes) {
+    return escaped(bytes, Character.MAX_CODE_POINT);
+  }
+
+  /** Like {@link #escaped(String)}, but also escapes what is not ASCII. */
+  public static String ascii(String text) {
+    return escaped(Bytes.utf8(text), '~');
+  }
+
+  private static String escaped(Bytes bytes, int highest) {
     StringBuilder text = new StringBuilder();
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     ByteBuffer in = ByteBuffer.wrap(bytes.unsafeArray());
@@ -47,7 +39,7 @@ public final class PrintableBytes {
       var result = decoder.decode(in, out, true);
       String plain = out.flip().toString();
       for (int at = 0; at < plain.length(); at = plain.offsetByCodePoints(at, 1)) {
-        append(text, plain.codePointAt(at));
+        append(text, plain.codePointAt(at), highest);
       }
       out.clear();
       if (result.isError()) {
@@ -60,14 +52,14 @@ public final class PrintableBytes {
     return text.toString();
   }
 
-  private static void append(StringBuilder text, int point) {
+  private static void append(StringBuilder text, int point, int highest) {
     switch (point) {
       case '\\' -> text.append("\\\\");
       case '\n' -> text.append("\\n");
       case '\r' -> text.append("\\r");
       case '\t' -> text.append("\\t");
       default -> {
-        if (printable(point)) {
+        if (point <= highest && isPrintable(point)) {
           text.appendCodePoint(point);
         } else {
           for (byte unit : Character.toString(point).getBytes(StandardCharsets.UTF_8)) {
@@ -79,7 +71,7 @@ public final class PrintableBytes {
   }
 
   /** False for control, format (such as bidi), separator, private and unassigned characters. */
-  private static boolean printable(int point) {
+  public static boolean isPrintable(int point) {
     return switch (Character.getType(point)) {
       case Character.CONTROL,
           Character.FORMAT,
@@ -94,20 +86,5 @@ public final class PrintableBytes {
 
   private static void hex(StringBuilder text, byte unit) {
     text.append(String.format("\\x%02x", unit & 0xff));
-  }
-
-  /** The bytes as a shell argument; if not printable, in hex after {@code --encoding hex}. */
-  public static String argument(Bytes bytes) {
-    String text = utf8(bytes).orElse("-");
-    boolean shown = !text.startsWith("-");
-    boolean plain = !text.isEmpty();
-    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
-      shown &= printable(text.codePointAt(at));
-      plain &= PLAIN.indexOf(text.codePointAt(at)) >= 0;
-    }
-    if (!shown) {
-      return "--encoding hex " + bytes.toHex();
-    }
-    return plain ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }
