@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.OutcomeRow;
@@ -105,7 +106,8 @@ public final class Responder {
       headers.put(STALE, "true");
     }
     if (!row.error().isEmpty()) {
-      headers.put(ERROR, row.errorToken(reply.detail()));
+      // A detail may echo the request, and Undertow writes only the low byte of each character.
+      headers.put(ERROR, PrintableBytes.ascii(row.errorToken(reply.detail())));
     }
     if (!row.header().isEmpty()) {
       String[] sides = row.header().split(": ", 2);

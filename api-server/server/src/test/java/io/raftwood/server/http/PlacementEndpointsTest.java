@@ -93,6 +93,8 @@ class PlacementEndpointsTest {
     server.admin.respondChanges(NodeChangeResult.not(Verdict.NO_SUCH_NODE, "n9"));
     assertThat(error("/admin/nodes/drain?node=n9")).isEqualTo("404 no-such-cluster-node:n9");
     assertThat(error("/admin/snapshot?group=data-9")).isEqualTo("404 no-such-group:data-9");
+    assertThat(error("/admin/snapshot?group=a%1B%00%0D%0A%7F%C4%8Ab"))
+        .isEqualTo("404 no-such-group:a\\x1b\\x00\\r\\n\\x7f\\xc4\\x8ab");
   }
 
   @Test
