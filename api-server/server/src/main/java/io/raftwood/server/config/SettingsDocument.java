@@ -16,7 +16,7 @@ public final class SettingsDocument {
       4. flags: `--set KEY=VALUE`.
 
       An unknown key is an error, in the file and in flags. So is an environment variable that
-      begins like a section (`RAFTWOOD_HTTP_...`) or resembles a setting of 1.0.0 (`RAFTWOOD_HTTPPORT`,
+      begins like a section (`RAFTWOOD_HTTP_...`) or resembles an original setting (`RAFTWOOD_HTTPPORT`,
       `RAFTWOOD_DATA_DIR`). Other variables that begin with `RAFTWOOD_` are ignored, and so are
       those that Kubernetes sets for a service named `raftwood`.
 
