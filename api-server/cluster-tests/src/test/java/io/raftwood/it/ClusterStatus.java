@@ -32,7 +32,7 @@ public final class ClusterStatus {
   }
 
   /** The cluster's feature level; a build that knows no levels has the first. */
-  int featureLevel() {
+  public int featureLevel() {
     return json.getIntValue("featureLevel", 1);
   }
 

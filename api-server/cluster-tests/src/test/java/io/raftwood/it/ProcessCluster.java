@@ -21,12 +21,11 @@ public final class ProcessCluster implements Cluster {
   private final AtomicReferenceArray<ServerProcess> processes;
   private final ClusterSpec spec;
   private final Thread lastResort = new Thread(this::killAll);
-  private volatile List<String> program;
+  private volatile List<String> program = PackagedProgram.javaOptions();
 
-  private ProcessCluster(ClusterSpec spec, List<String> program) {
+  private ProcessCluster(ClusterSpec spec) {
     this.processes = new AtomicReferenceArray<>(spec.nodes() + NODES_ADDED_MAX);
     this.spec = spec;
-    this.program = program;
   }
 
   /**
@@ -57,16 +56,24 @@ public final class ProcessCluster implements Cluster {
   public static ProcessCluster start(
       ClusterSpec spec, Path directory, List<String> program, List<Integer> ports)
       throws IOException {
-    SharedCluster.stop();
-    ProcessCluster cluster = new ProcessCluster(spec, program);
-    cluster.nodes.addAll(NodeFiles.configure(spec, directory, ports));
-    Runtime.getRuntime().addShutdownHook(cluster.lastResort);
+    ProcessCluster cluster = stopped(spec, directory, ports);
+    cluster.install(program);
     try {
       cluster.startAll();
     } catch (IOException | RuntimeException | Error e) {
       cluster.close();
       throw e;
     }
+    return cluster;
+  }
+
+  /** Configures the nodes at the given ports, and starts none. */
+  public static ProcessCluster stopped(ClusterSpec spec, Path directory, List<Integer> ports)
+      throws IOException {
+    SharedCluster.stop();
+    ProcessCluster cluster = new ProcessCluster(spec);
+    cluster.nodes.addAll(NodeFiles.configure(spec, directory, ports));
+    Runtime.getRuntime().addShutdownHook(cluster.lastResort);
     return cluster;
   }
 

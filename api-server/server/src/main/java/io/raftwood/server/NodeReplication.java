@@ -135,7 +135,7 @@ final class NodeReplication implements AutoCloseable {
             exits,
             config.cluster().levelRaiseDelay(),
             () -> membership.meta().users().confirmed());
-    runtime.identify(new StoredLocalNode(data, cluster, levels::level));
+    runtime.identify(new StoredLocalNode(data, cluster));
     membership.serve(levels.newcomers());
     membership.alsoTick(levels::tick);
     membership.alsoTick(lag::tick);

@@ -178,6 +178,7 @@ public final class ServerNode implements AutoCloseable {
     warmUp.start(http);
     return node.membership
         .join()
+        .thenCompose(node.levels.floor()::passed)
         .thenCompose(node.membership::entered)
         .thenApply(node.cache::entered);
   }

@@ -1,5 +1,6 @@
 package io.raftwood.admin;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster's feature level, for operators. Thread-safe; no method blocks. */
@@ -10,11 +11,8 @@ public interface LevelAdmin {
   /** The highest level that this node's build knows. */
   int newest();
 
-  /**
-   * Whether this cluster has just begun and reaches its first level within seconds: until then it
-   * refuses what it offers soon. Cheap.
-   */
-  boolean beginning();
+  /** Why a feature level keeps this node from being ready, if one does. Cheap. */
+  Optional<String> obstacle();
 
   /** Asks every member which levels it reads. */
   CompletableFuture<LevelReport> look();

@@ -24,6 +24,9 @@ public final class FeatureLevel {
    */
   public static final int OLDEST_SERVED = RELEASE_1_3;
 
+  /** The release whose newest level is {@link #OLDEST_SERVED}. */
+  public static final String PREVIOUS_RELEASE = "1.3.0";
+
   /** The highest level that this build knows. */
   public static final int NEWEST = RELEASE_2_0;
 

@@ -1,7 +1,6 @@
 package io.raftwood.recovery;
 
 import io.raftwood.cluster.formation.Formation;
-import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,10 +25,6 @@ public final class RecoveryAccount {
             node ->
                 lines.add(
                     node.name() + " moves to http " + node.http() + " and raft " + node.raft()));
-    if (!plan.moved().isEmpty()) {
-      lines.add(
-          "the cluster then needs a release with feature level " + Feature.MOVED_SURVIVORS.level());
-    }
     for (RecoveryPlan.Choice choice : plan.groups()) {
       lines.add(
           choice.group()

@@ -248,9 +248,7 @@ public final class NodeAdmin implements ClusterAdmin {
     if (healer.awaitsDefault()) {
       checks.add(new HealthCheck("defaults", false, "healing and JSON are about to be turned on"));
     }
-    if (levels.beginning()) {
-      checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));
-    }
+    levels.obstacle().ifPresent(why -> checks.add(new HealthCheck("feature-level", false, why)));
     return checks;
   }
 

@@ -9,6 +9,7 @@ import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
+import io.raftwood.membership.level.FloorCheck;
 import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.level.KnownSince;
 import io.raftwood.membership.level.LevelControl;
@@ -48,6 +49,7 @@ public final class NodeLevels implements RuleDriver.Levels {
   private final JoinLevelGuard newcomers;
   private final LevelRaiser raiser;
   private final LevelControl control;
+  private final FloorWait floor;
   private final BooleanSupplier current;
   private volatile int known = FeatureLevel.FIRST;
   private volatile Optional<Deadline> begun = Optional.empty();
@@ -71,7 +73,8 @@ public final class NodeLevels implements RuleDriver.Levels {
     MemberLevels members = new MemberLevels(runtime.transport());
     newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
     raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers, raiseDelay);
-    control = new LevelControl(cluster::map, members, this::level, this::beginning);
+    floor = new FloorWait(data, replicas, new FloorCheck(members), runtime.ticker());
+    control = new LevelControl(cluster::map, members, this::level, this::obstacle);
     KnownSince since =
         KnownSince.open(data.path(), data.current().starts(), System::currentTimeMillis);
     runtime.serve(
@@ -104,6 +107,29 @@ public final class NodeLevels implements RuleDriver.Levels {
     return level;
   }
 
+  /** The level by which requests are admitted. A group that is still below it refuses them. */
+  private int served() {
+    return Math.max(level(), FeatureLevel.OLDEST_SERVED);
+  }
+
+  private Optional<String> obstacle() {
+    if (beginning()) {
+      return Optional.of("the new cluster is about to be raised");
+    }
+    return floor
+        .obstacle()
+        .or(
+            () ->
+                replicas.replicas().stream()
+                    .filter(replica -> replica.level() < FeatureLevel.OLDEST_SERVED)
+                    .findFirst()
+                    .map(
+                        replica ->
+                            replica.group()
+                                + " has not reached level "
+                                + FeatureLevel.OLDEST_SERVED));
+  }
+
   /** Whether a new cluster awaits its first raise. Founders note the newest level beforehand. */
   private boolean beginning() {
     NodeIdentity self = data.current();
@@ -131,6 +157,10 @@ public final class NodeLevels implements RuleDriver.Levels {
     return replicas.replicas().stream().mapToInt(RaftGroup::level).max().orElse(FeatureLevel.FIRST);
   }
 
+  public FloorWait floor() {
+    return floor;
+  }
+
   public JoinLevelGuard newcomers() {
     return newcomers;
   }
@@ -145,7 +175,7 @@ public final class NodeLevels implements RuleDriver.Levels {
 
   /** Refuses to send what a member of the cluster may be unable to read. */
   public RequestRules rules(Predicate<Query> isShort) {
-    return rules(isShort, this::level, this::expectedLevel);
+    return rules(isShort, this::served, () -> Math.max(served(), expectedLevel()));
   }
 
   /**

@@ -26,7 +26,6 @@ import io.raftwood.membership.join.HelloService;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.MapCatchUp;
 import io.raftwood.membership.join.NodeIdentity;
-import io.raftwood.membership.join.OldBuildAdvice;
 import io.raftwood.membership.join.RemovalWatch;
 import io.raftwood.membership.join.StartRecorder;
 import io.raftwood.membership.level.JoinLevelGuard;
@@ -209,9 +208,7 @@ public final class NodeMembership implements AutoCloseable {
   public void serve(JoinLevelGuard newcomers) {
     runtime.serve(
         PeerMessageKind.HELLO,
-        new OldBuildAdvice(
-            new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()),
-            newcomers::tooOld));
+        new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
     runtime.serve(PeerMessageKind.SLOW_DISK, board.disks());
     runtime.serve(PeerMessageKind.HEARD, Testimony.service(board));

@@ -6,7 +6,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.cluster.formation.InitialPlacement;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
@@ -100,7 +100,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         .map()
         .map(map -> facts.http().isPresent() ? moved(map, seeds) : map)
         .ifPresent(known::offer);
-    runtime.identify(new StoredLocalNode(data, known, data::level));
+    runtime.identify(new StoredLocalNode(data, known));
     try {
       runtime.start();
     } catch (IllegalStateException e) {
@@ -195,9 +195,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     if (plan.formation().member(self.name()).isEmpty()) {
       throw new RecoveryRefusedException("the plan does not name node '" + self.name() + "'");
     }
-    if (!plan.moved().isEmpty()) {
-      data.raise(Feature.MOVED_SURVIVORS.level());
-    }
+    data.raise(FeatureLevel.OLDEST_SERVED);
     data.save(self.formed(plan.formation(), self.index()));
     return "belongs to cluster " + plan.formation().clusterId();
   }

@@ -9,7 +9,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
@@ -43,14 +43,9 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
   void recover(RecoveryPlan plan) {
     BusyReplica.whenFree(replica.control()::voteAlone);
     await(() -> replica.status().role() == ReplicaStatus.Role.LEADER, "elected no leader");
+    await(() -> replica.level() >= FeatureLevel.OLDEST_SERVED, "was not raised");
     boolean lost = LostEntries.pass(replica, Deadline.after(STEP_TIME));
-    if (plan.sharding().isPresent()) {
-      propose(new KernelCommand.RaiseLevel(plan.sharding().get().level()).toCommand());
-    }
     if (replica.group().equals(ClusterMap.META_GROUP)) {
-      if (!plan.moved().isEmpty()) {
-        propose(new KernelCommand.RaiseLevel(Feature.MOVED_SURVIVORS.level()).toCommand());
-      }
       tell(plan.command());
     } else {
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));

@@ -187,8 +187,8 @@ final class FakeAdmin implements ClusterAdmin {
       }
 
       @Override
-      public boolean beginning() {
-        return false;
+      public Optional<String> obstacle() {
+        return Optional.empty();
       }
 
       @Override

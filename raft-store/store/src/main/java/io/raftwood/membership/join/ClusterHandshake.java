@@ -174,11 +174,8 @@ public final class ClusterHandshake {
         .thenApply(HelloCodec::decodeReply)
         .whenComplete(
             (reply, failure) -> {
-              if (failure == null && !OldBuildAdvice.given(reply)) {
+              if (failure == null) {
                 replies.put(name, reply);
-              } else if (failure == null) {
-                // An older build ran here before; the others are about to notice.
-                replies.remove(name);
               } else {
                 replies.remove(name);
                 undecodable(name, failure);

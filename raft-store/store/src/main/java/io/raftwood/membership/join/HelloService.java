@@ -2,8 +2,6 @@ package io.raftwood.membership.join;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
@@ -56,23 +54,11 @@ public final class HelloService implements PeerService {
               identities.current(),
               serving.getAsBoolean(),
               plan,
-              directory.map().map(map -> shownTo(asking, map)),
+              directory.map(),
               board.reportedCommits(asking.name(), asking.incarnation()));
       return CompletableFuture.completedFuture(HelloCodec.encode(reply));
     } catch (MalformedBytesException e) {
       return CompletableFuture.failedFuture(e);
     }
-  }
-
-  /**
-   * A newcomer may be of a build that cannot decode the sharding, and learns that it is too old
-   * only when it asks to be registered. It gets the whole map with its registration.
-   */
-  static ClusterMap shownTo(NodeIdentity asking, ClusterMap map) {
-    boolean listed =
-        map.node(asking.name())
-            .filter(node -> node.incarnation().equals(asking.incarnation()))
-            .isPresent();
-    return asking.formed() || listed ? map : map.with(Sharding.INITIAL);
   }
 }

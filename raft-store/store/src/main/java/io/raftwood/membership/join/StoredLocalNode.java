@@ -5,13 +5,11 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.identity.LocalNode;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /** This node by its identity file and the cluster map. Thread-safe. */
 public final class StoredLocalNode implements LocalNode {
   private final IdentityStore identities;
   private final ClusterDirectory directory;
-  private final IntSupplier level;
   private volatile Hashed hashed;
 
   /** A cluster ID is a hash, too costly to compute for every message. */
@@ -21,10 +19,9 @@ public final class StoredLocalNode implements LocalNode {
     }
   }
 
-  public StoredLocalNode(IdentityStore identities, ClusterDirectory directory, IntSupplier level) {
+  public StoredLocalNode(IdentityStore identities, ClusterDirectory directory) {
     this.identities = identities;
     this.directory = directory;
-    this.level = level;
     this.hashed = new Hashed(identities.current());
   }
 
@@ -52,10 +49,5 @@ public final class StoredLocalNode implements LocalNode {
       }
     }
     return Optional.empty();
-  }
-
-  @Override
-  public int level() {
-    return level.getAsInt();
   }
 }

@@ -20,7 +20,7 @@ public final class JoinLevelGuard {
   private final Supplier<Optional<ClusterMap>> map;
   private final MemberLevels members;
   private final IntSupplier present;
-  private int coming = FeatureLevel.FIRST;
+  private int coming = FeatureLevel.OLDEST_SERVED;
 
   /**
    * Guards the cluster of {@code map}.
@@ -56,23 +56,6 @@ public final class JoinLevelGuard {
       return admit(newcomer, FeatureLevel.FIRST, proposal);
     }
     return proposal.get();
-  }
-
-  /**
-   * Whether the node called {@code name} was refused because its build knows no feature levels.
-   * Asks it again: it may have a newer one now.
-   */
-  public boolean tooOld(String name) {
-    if (demanded() == FeatureLevel.FIRST || !members.knowsNone(name)) {
-      return false;
-    }
-    map.get()
-        .ifPresent(
-            known ->
-                known
-                    .node(name)
-                    .ifPresent(node -> members.ask(known.clusterId(), node, FeatureLevel.FIRST)));
-    return true;
   }
 
   private <T> CompletableFuture<T> admit(

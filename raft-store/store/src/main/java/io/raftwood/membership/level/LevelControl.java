@@ -7,7 +7,6 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -16,23 +15,23 @@ public final class LevelControl implements LevelAdmin {
   private final Supplier<Optional<ClusterMap>> map;
   private final MemberLevels members;
   private final IntSupplier level;
-  private final BooleanSupplier beginning;
+  private final Supplier<Optional<String>> obstacle;
 
   /**
    * Asks the members of {@code map}.
    *
    * @param level of the cluster, as this node knows it
-   * @param beginning see {@link #beginning}
+   * @param obstacle see {@link #obstacle}
    */
   public LevelControl(
       Supplier<Optional<ClusterMap>> map,
       MemberLevels members,
       IntSupplier level,
-      BooleanSupplier beginning) {
+      Supplier<Optional<String>> obstacle) {
     this.map = map;
     this.members = members;
     this.level = level;
-    this.beginning = beginning;
+    this.obstacle = obstacle;
   }
 
   @Override
@@ -46,8 +45,8 @@ public final class LevelControl implements LevelAdmin {
   }
 
   @Override
-  public boolean beginning() {
-    return beginning.getAsBoolean();
+  public Optional<String> obstacle() {
+    return obstacle.get();
   }
 
   @Override

@@ -73,21 +73,29 @@ public final class LevelRaiser {
 
   private void lookAfter(RaftGroup meta) {
     if (!meta.leads()) {
-      newcomers.demand(FeatureLevel.FIRST);
-      return;
+      newcomers.demand(FeatureLevel.OLDEST_SERVED);
     }
     Optional<ClusterMap> known = map.get();
     if (meta.level() >= FeatureLevel.NEWEST || known.isEmpty()) {
       return;
     }
-    Duration upgraded = members.knownByAll(known.get(), FeatureLevel.NEWEST);
+    if (meta.level() < FeatureLevel.OLDEST_SERVED) {
+      // This ends a node of an earlier release that has returned, and would lead without raising.
+      once(meta, () -> members.ask(known.get(), FeatureLevel.OLDEST_SERVED));
+    } else if (meta.leads()) {
+      raiseIfDue(meta, known.get());
+    }
+  }
+
+  private void raiseIfDue(RaftGroup meta, ClusterMap known) {
+    Duration upgraded = members.knownByAll(known, FeatureLevel.NEWEST);
     boolean rested = delay.filter(least -> upgraded.compareTo(least) >= 0).isPresent();
     once(
         meta,
         () ->
             members
-                .ask(known.get(), rested ? FeatureLevel.NEWEST : FeatureLevel.FIRST)
-                .thenCompose(replied -> raiseToWhatIsNoted(meta, known.get())));
+                .ask(known, rested ? FeatureLevel.NEWEST : FeatureLevel.OLDEST_SERVED)
+                .thenCompose(replied -> raiseToWhatIsNoted(meta, known)));
   }
 
   private CompletableFuture<?> raiseToWhatIsNoted(RaftGroup meta, ClusterMap known) {
@@ -126,7 +134,7 @@ public final class LevelRaiser {
               if (failure == null) {
                 proposedInTerm = term;
               } else if (proposedInTerm != term) {
-                newcomers.demand(FeatureLevel.FIRST);
+                newcomers.demand(FeatureLevel.OLDEST_SERVED);
               }
               // Else an earlier attempt may still take effect.
             })

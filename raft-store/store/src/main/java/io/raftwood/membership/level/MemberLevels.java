@@ -67,9 +67,33 @@ public final class MemberLevels {
   }
 
   /** Whether {@code node} last said that its build knows no feature levels. */
-  boolean knowsNone(String node) {
+  private boolean knowsNone(String node) {
     Heard last = heard.get(node);
     return last != null && last.failure().contains(NOT_SERVED);
+  }
+
+  /** Whether the node called {@code node} replied to the last question. */
+  boolean answers(String node) {
+    Heard last = heard.get(node);
+    return last != null && last.failure().isEmpty();
+  }
+
+  /** The members of {@code map} that run an earlier release, and could serve below the floor. */
+  List<String> belowFloor(ClusterMap map) {
+    return map.nodes().stream().map(NodeRecord::name).filter(this::isBelowFloor).toList();
+  }
+
+  private boolean isBelowFloor(String node) {
+    return knowsNone(node)
+        || answers(node)
+            && heard
+                .get(node)
+                .reply()
+                .filter(
+                    said ->
+                        said.newest() < FeatureLevel.NEWEST
+                            && said.noted() < FeatureLevel.OLDEST_SERVED)
+                .isPresent();
   }
 
   /** The level that every member of {@code map} has noted on its present disk. */

@@ -2,7 +2,6 @@ package io.raftwood.peer.identity;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.RefusalLog;
@@ -60,7 +59,7 @@ public final class IdentityCheck {
   /** The tag under which a request of {@code kind} is sent. */
   public int wireTag(PeerMessageKind kind) {
     int tag = kind.tag();
-    return local.filter(self -> needsHeader(self, tag)).isPresent() ? tag | CHECKED : tag;
+    return local.isPresent() && needsHeader(tag) ? tag | CHECKED : tag;
   }
 
   /** The {@link PeerMessageKind#tag} of a request that was sent under {@code wireTag}. */
@@ -79,7 +78,7 @@ public final class IdentityCheck {
     }
     LocalNode self = local.get();
     if (header.isEmpty()) {
-      return needsHeader(self, tag)
+      return needsHeader(tag)
           ? refuse(self, host.get(), "a node that does not name its cluster")
           : Optional.empty();
     }
@@ -121,12 +120,6 @@ public final class IdentityCheck {
         "it is node '%s' of cluster %s".formatted(self.name(), self.clusterId().orElse("(none)")));
   }
 
-  /** Whether a failure with {@code text} is that of a build that knows no header. */
-  public static boolean isFromOldBuild(int wireTag, String text) {
-    return (wireTag & CHECKED) != 0
-        && text.equals("message kind " + wireTag + " is not served yet");
-  }
-
   /** Logs that the node at {@code at} is not the one that was meant, and {@code why}. */
   public void metStranger(NodeAddress at, String why) {
     if (!why.equals(NO_CLUSTER)) {
@@ -138,10 +131,8 @@ public final class IdentityCheck {
     }
   }
 
-  private static boolean needsHeader(LocalNode self, int tag) {
-    return Feature.PEER_IDENTITY.isEnabledAt(self.level())
-        && !crossesClusters(tag)
-        && !admitsNewcomers(tag);
+  private static boolean needsHeader(int tag) {
+    return !crossesClusters(tag) && !admitsNewcomers(tag);
   }
 
   /**

@@ -14,7 +14,4 @@ public interface LocalNode {
 
   /** The node that the cluster map has at this Raft address. */
   Optional<String> nodeAt(NodeAddress address);
-
-  /** The cluster's feature level, as far as it is known here. */
-  int level();
 }

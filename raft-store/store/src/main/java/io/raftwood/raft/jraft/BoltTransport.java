@@ -204,8 +204,6 @@ public final class BoltTransport implements PeerTransport {
     private void failedThere(PeerFrame.Status status, String text) {
       if (status == PeerFrame.Status.MISADDRESSED) {
         metStranger(text);
-      } else if (IdentityCheck.isFromOldBuild(request.kind(), text)) {
-        metStranger("its build is too old for this cluster");
       } else {
         reply.completeExceptionally(new PeerException(text, true));
       }

@@ -2,7 +2,6 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.Query;
@@ -187,9 +186,7 @@ final class GroupReads {
   }
 
   private OptionalLong clockForFollowers() {
-    return role.leaderTerm() >= 0 && Feature.READ_INDEX_CLOCK.isEnabledAt(state.level())
-        ? OptionalLong.of(time.getAsLong())
-        : OptionalLong.empty();
+    return role.leaderTerm() >= 0 ? OptionalLong.of(time.getAsLong()) : OptionalLong.empty();
   }
 
   /** Whether a read may be served under the lease now; if so, the lease is kept alive. */

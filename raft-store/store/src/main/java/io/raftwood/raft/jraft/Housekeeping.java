@@ -50,6 +50,7 @@ final class Housekeeping {
   private final LogRetention retention;
   private final PurgePacer pacer;
   private final Housekeepers keepers;
+  private CompletableFuture<Committed> raise = CompletableFuture.completedFuture(null);
   private boolean begun;
   private boolean postponed;
   private long snapshotNanos;
@@ -96,15 +97,7 @@ final class Housekeeping {
   /** One round, on the ticker; does not block. */
   void run(JRaftGroup group) {
     if (role.leaderTerm() >= 0) {
-      int epoch = state.ownership().epoch();
-      try {
-        keepers.propose(
-            state.tablet(),
-            role.clock().stamp(),
-            (keeper, command) -> propose(group, keeper, command.routedBy(epoch)));
-      } catch (TabletClosedException e) {
-        // A snapshot is being installed, so this replica leads no longer.
-      }
+      lead(group);
     }
     long now = System.nanoTime();
     if (!begun) {
@@ -127,6 +120,24 @@ final class Housekeeping {
     if (flushDue) {
       flushNanos = now;
       snapshots.flush(workLimit());
+    }
+  }
+
+  private void lead(JRaftGroup group) {
+    if (!LevelFloor.isReached(state.level())) {
+      if (raise.isDone()) {
+        raise = group.propose(LevelFloor.RAISE, Deadline.after(PROPOSAL_TIME));
+      }
+      return;
+    }
+    int epoch = state.ownership().epoch();
+    try {
+      keepers.propose(
+          state.tablet(),
+          role.clock().stamp(),
+          (keeper, command) -> propose(group, keeper, command.routedBy(epoch)));
+    } catch (TabletClosedException e) {
+      // A snapshot is being installed, so this replica leads no longer.
     }
   }
 

@@ -212,6 +212,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     if (!leads()) {
       return CompletableFuture.failedFuture(notLeader());
     }
+    if (!LevelFloor.admits(command, level())) {
+      return LevelFloor.refusal(group());
+    }
     Optional<DiskFullException> refusal = gate.refusal(command);
     if (refusal.isPresent()) {
       return CompletableFuture.failedFuture(refusal.get());
@@ -259,6 +262,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   @Override
   public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
+    if (!LevelFloor.admits(query, level())) {
+      return LevelFloor.refusal(group());
+    }
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
       return reads.local(query, consistency, deadline, executor);
     }
@@ -280,7 +286,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
    * cause.
    */
   public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
-    return node().givesWay() ? Optional.empty() : reads.byLease(reader);
+    return node().givesWay() || !LevelFloor.isReached(level())
+        ? Optional.empty()
+        : reads.byLease(reader);
   }
 
   /** Runs the next page of a split's sweep. A failure recurs at the next tick, which reports it. */
@@ -432,7 +440,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   @Override
   public CompletableFuture<Moment> queryMoment(Query query) {
-    return reads.moment(query);
+    return LevelFloor.admits(query, level()) ? reads.moment(query) : LevelFloor.refusal(group());
   }
 
   public TabletStats figures() {

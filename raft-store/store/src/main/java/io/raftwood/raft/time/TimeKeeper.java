@@ -1,7 +1,6 @@
 package io.raftwood.raft.time;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.apply.TimeRow;
@@ -156,17 +155,14 @@ public final class TimeKeeper {
   }
 
   private boolean keepsTime() {
-    return stepMax.isPresent() && Feature.TIME_STEPS.isEnabledAt(state.level());
+    return stepMax.isPresent();
   }
 
   private CompletableFuture<TimeComparison> compareSettled() {
     Leadership now = leadership;
     return now.begun && keepsTime()
         ? now.settled.thenCompose(done -> compare(now))
-        : CompletableFuture.failedFuture(
-            new GroupUnavailableException(
-                "%s: no leader at feature level %d here"
-                    .formatted(group, Feature.TIME_STEPS.level())));
+        : CompletableFuture.failedFuture(new GroupUnavailableException(group + ": no leader here"));
   }
 
   private CompletableFuture<TimeComparison> compare(Leadership asking) {

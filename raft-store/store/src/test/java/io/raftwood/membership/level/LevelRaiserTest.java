@@ -14,6 +14,8 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +25,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LevelRaiserTest {
+  private static final int PREVIOUS = FeatureLevel.OLDEST_SERVED;
   private static final int NEWEST = FeatureLevel.NEWEST;
   private static final Formation FORMATION = Formations.of(3, 1);
 
@@ -36,9 +41,16 @@ class LevelRaiserTest {
       new JoinLevelGuard(() -> Optional.of(meta.map()), members, meta::level);
   private LevelRaiser raiser = raiser(Optional.of(Duration.ofDays(1)));
   private final LevelControl control =
-      new LevelControl(() -> Optional.of(meta.map()), members, meta::level, () -> false);
+      new LevelControl(() -> Optional.of(meta.map()), members, meta::level, Optional::empty);
 
   LevelRaiserTest() {
+    for (SoloGroup group : List.of(meta, data)) {
+      group
+          .propose(
+              new KernelCommand.RaiseLevel(PREVIOUS).toCommand(),
+              Deadline.after(Duration.ofSeconds(1)))
+          .join();
+    }
     meta.execute(new MembershipCommand.FormCluster(FORMATION));
     for (Formation.Member member : FORMATION.members()) {
       nodes.put(member.name(), new Node(member.name(), member.incarnation()));
@@ -51,29 +63,17 @@ class LevelRaiserTest {
     nodes.values().forEach(node -> node.noted = NEWEST);
     tick(1);
     assertThat(meta.level()).isEqualTo(NEWEST);
-    assertThat(data.level()).as("after the meta group").isEqualTo(1);
+    assertThat(data.level()).as("after the meta group").isEqualTo(PREVIOUS);
     tick(1);
     assertThat(data.level()).isEqualTo(NEWEST);
   }
 
   @Test
-  void aClusterIsRaisedFromOneLevelToTheNext() {
-    for (int level = 2; level <= NEWEST; level++) {
-      for (Node node : nodes.values()) {
-        node.noted = level;
-      }
-      tick(2);
-      assertThat(meta.level()).isEqualTo(level);
-      assertThat(data.level()).isEqualTo(level);
-    }
-  }
-
-  @Test
   void aNodeThatHasNotNotedTheLevelHoldsItBack() {
     nodes.values().forEach(node -> node.noted = NEWEST);
-    nodes.get("n3").noted = 1;
+    nodes.get("n3").noted = PREVIOUS;
     tick(5);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
   }
 
   @Test
@@ -92,13 +92,13 @@ class LevelRaiserTest {
     nodes.values().forEach(node -> node.noted = NEWEST);
     meta.leads = false;
     tick(3);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
   }
 
   @Test
   void anOperatorRaisesAnUpgradedCluster() {
     tick(3);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
     assertThat(control.raise().join().ready()).isTrue();
     tick(2);
     assertThat(control.look().join()).isEqualTo(report(NEWEST, NEWEST, NEWEST, NEWEST));
@@ -113,7 +113,7 @@ class LevelRaiserTest {
     assertThat(report.nodes().get(0).obstacle().orElseThrow()).contains("upgrade it");
     assertThat(report.nodes().get(1).obstacle().orElseThrow()).contains("does not answer");
     assertThat(report.nodes().get(2).obstacle()).isEmpty();
-    assertThat(nodes.get("n3").noted).isEqualTo(1);
+    assertThat(nodes.get("n3").noted).isEqualTo(PREVIOUS);
   }
 
   /** It had answered as a newer build before. */
@@ -124,7 +124,7 @@ class LevelRaiserTest {
     assertThat(control.raise().join().ready()).isFalse();
     nodes.values().forEach(node -> node.secondsKnown = 1_000_000);
     tick(3);
-    assertThat(nodes.get("n1").noted).isEqualTo(1);
+    assertThat(nodes.get("n1").noted).isEqualTo(PREVIOUS);
   }
 
   @Test
@@ -132,7 +132,7 @@ class LevelRaiserTest {
     nodes.values().forEach(node -> node.secondsKnown = Duration.ofDays(3).toSeconds());
     nodes.get("n2").secondsKnown = Duration.ofHours(23).toSeconds();
     tick(5);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
     nodes.get("n2").secondsKnown = Duration.ofHours(24).toSeconds();
     tick(4);
     assertThat(meta.level()).isEqualTo(NEWEST);
@@ -145,7 +145,7 @@ class LevelRaiserTest {
     tick(5);
     raiser = raiser(Optional.empty());
     tick(5);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
 
     assertThat(control.raise().join().ready()).isTrue();
     tick(2);
@@ -176,19 +176,6 @@ class LevelRaiserTest {
     assertThat(meta.map().node("n3").orElseThrow().index()).isZero();
   }
 
-  @Test
-  void aNewcomerWithoutLevelsIsKnownAsTooOldUntilItIsUpgraded() {
-    nodes.values().forEach(node -> node.noted = NEWEST);
-    tick(2);
-    replaceDisk("n3", State.OLD);
-    assertThat(newcomers.tooOld("n3")).isFalse();
-    assertThat(register("n3")).isCompletedExceptionally();
-    assertThat(newcomers.tooOld("n3")).isTrue();
-    nodes.get("n3").state = State.UP;
-    assertThat(newcomers.tooOld("n3")).as("asked again by this question").isTrue();
-    assertThat(newcomers.tooOld("n3")).isFalse();
-  }
-
   /** It was let in a moment before, and its registration comes to the log first. */
   @Test
   void anOldBuildThatRegistersJustBeforeTheRaiseStopsIt() {
@@ -200,7 +187,7 @@ class LevelRaiserTest {
           meta.execute(new MembershipCommand.RegisterIncarnation("n3", node.incarnation, 0));
         };
     tick(3);
-    assertThat(meta.level()).isEqualTo(1);
+    assertThat(meta.level()).isEqualTo(PREVIOUS);
     replaceDisk("n2", State.OLD);
     assertThat(register("n2")).as("the raise was given up").isCompleted();
   }
@@ -211,7 +198,7 @@ class LevelRaiserTest {
     List<CompletableFuture<?>> registration = new ArrayList<>();
     meta.beforeProposal =
         () -> {
-          replaceDisk("n3", State.OLD);
+          replaceDisk("n3", State.WITHOUT_LEVELS);
           registration.add(register("n3"));
         };
     tick(1);
@@ -225,11 +212,57 @@ class LevelRaiserTest {
     LevelService service = nodes.get("n1").service(needed::add);
     service.serve(new LevelRequest(FORMATION.clusterId(), NEWEST + 1).encode()).join();
     assertThat(needed).containsExactly(NEWEST + 1);
-    assertThat(nodes.get("n1").noted).isEqualTo(1);
+    assertThat(nodes.get("n1").noted).isEqualTo(PREVIOUS);
     assertThat(service.serve(new LevelRequest(Formations.incarnation(9), 2).encode()))
         .isCompletedExceptionally();
     assertThat(service.serve(Bytes.of(1, 2))).isCompletedExceptionally();
-    assertThat(nodes.get("n1").noted).isEqualTo(1);
+    assertThat(nodes.get("n1").noted).isEqualTo(PREVIOUS);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BELOW_FLOOR", "NEVER_RAISED", "WITHOUT_LEVELS"})
+  void anOldDirectoryWaitsWhileAnEarlierReleaseServesBelowTheFloor(State earlier) {
+    nodes.values().forEach(node -> node.noted = PREVIOUS - 1);
+    nodes.get("n3").state = earlier;
+    assertThat(floorObstacle().orElseThrow())
+        .contains("runs on n3.", "admin level raise", "stop all nodes");
+    assertThat(nodes.values()).allMatch(node -> node.noted == PREVIOUS - 1);
+
+    nodes.get("n3").state = State.DOWN;
+    assertThat(floorObstacle()).isEmpty();
+  }
+
+  /** They may be serving with the earlier release, beyond a broken link. */
+  @Test
+  void anOldDirectoryWaitsWhileAMajorityIsSilent() {
+    nodes.get("n2").state = State.DOWN;
+    nodes.get("n3").state = State.DOWN;
+    assertThat(floorObstacle().orElseThrow()).contains("waiting for n2, n3 to start");
+
+    nodes.get("n2").state = State.OLD;
+    assertThat(floorObstacle()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatJoinsBelowTheFloorCannotRegister() {
+    replaceDisk("n3", State.BELOW_FLOOR);
+    assertThat(register("n3")).isCompletedExceptionally();
+  }
+
+  /** A node of an earlier release ends when it is asked for that. */
+  @Test
+  void belowTheFloorAFollowerHasAllNoteIt() {
+    SoloGroup old = new SoloGroup(ClusterMap.META_GROUP);
+    old.leads = false;
+    nodes.values().forEach(node -> node.noted = PREVIOUS - 1);
+    new LevelRaiser(
+            () -> Optional.of(meta.map()), () -> List.of(old), members, newcomers, Optional.empty())
+        .tick(old.level());
+    assertThat(nodes.values()).allMatch(node -> node.noted == PREVIOUS);
+  }
+
+  private Optional<String> floorObstacle() {
+    return new FloorCheck(members).obstacle(meta.map()).join();
   }
 
   private LevelRaiser raiser(Optional<Duration> delay) {
@@ -287,14 +320,17 @@ class LevelRaiserTest {
   private enum State {
     UP,
     DOWN,
-    OLD
+    OLD,
+    BELOW_FLOOR,
+    NEVER_RAISED,
+    WITHOUT_LEVELS
   }
 
   private static final class Node implements LevelFile {
     final String name;
     final String incarnation;
     State state = State.UP;
-    int noted = 1;
+    int noted = PREVIOUS;
     long secondsKnown;
     int disks;
 
@@ -318,6 +354,15 @@ class LevelRaiserTest {
         case UP -> service(level -> {}).serve(request);
         case DOWN -> CompletableFuture.failedFuture(new PeerException("no answer in time", true));
         case OLD ->
+            CompletableFuture.completedFuture(
+                new LevelResponse(name, incarnation, PREVIOUS, PREVIOUS, secondsKnown).encode());
+        case BELOW_FLOOR ->
+            CompletableFuture.completedFuture(
+                new LevelResponse(name, incarnation, PREVIOUS - 1, PREVIOUS - 1, 0).encode());
+        case NEVER_RAISED ->
+            CompletableFuture.completedFuture(
+                new LevelResponse(name, incarnation, PREVIOUS, PREVIOUS - 1, 0).encode());
+        case WITHOUT_LEVELS ->
             CompletableFuture.failedFuture(
                 new PeerException("message kind 15 is not served yet", true));
       };

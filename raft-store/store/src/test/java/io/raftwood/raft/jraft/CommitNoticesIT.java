@@ -6,8 +6,6 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
-import io.raftwood.level.Feature;
-import io.raftwood.raft.entry.KernelCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -24,11 +22,6 @@ class CommitNoticesIT {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, slow)) {
       reachLastFounder(cluster);
       JRaftGroup leader = cluster.replica(cluster.awaitLeader());
-      leader
-          .propose(
-              new KernelCommand.RaiseLevel(Feature.EVENTS.level()).toCommand(),
-              ReplicaCalls.deadline())
-          .join();
       ChangeRing events = leader.events().changes();
       for (long round = 1; round <= 20; round++) {
         long expected = round;

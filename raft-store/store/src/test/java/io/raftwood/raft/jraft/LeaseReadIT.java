@@ -18,14 +18,12 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.object.FoundKey;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,12 +93,9 @@ class LeaseReadIT {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, settings)) {
       int leader = cluster.awaitLeader();
       int follower = (leader + 1) % 3;
-      raise(cluster, leader, Feature.READ_INDEX_CLOCK.level() - 1);
       put(cluster, leader, "plain", "v");
       putFor(cluster, leader, "long", 3600).join();
       assertThat(linearizable(cluster, follower, "plain")).isEqualTo(ReadConsistency.LINEARIZABLE);
-      assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LOCAL);
-      raise(cluster, leader, Feature.READ_INDEX_CLOCK.level());
       assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LINEARIZABLE);
 
       CompletableFuture<Committed> admitted = putFor(cluster, leader, "short", 2);
@@ -133,13 +128,6 @@ class LeaseReadIT {
           .isEqualTo(written + 1);
       assertThat(cluster.faults).isEmpty();
     }
-  }
-
-  private static void raise(InProcessCluster cluster, int leader, int level) {
-    cluster
-        .replica(leader)
-        .propose(new KernelCommand.RaiseLevel(level).toCommand(), deadline())
-        .join();
   }
 
   private static CompletableFuture<Committed> putFor(

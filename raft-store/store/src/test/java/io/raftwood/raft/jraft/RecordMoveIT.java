@@ -4,7 +4,6 @@ import static io.raftwood.raft.jraft.ReplicaCalls.deadline;
 import static io.raftwood.raft.jraft.ReplicaCalls.get;
 import static io.raftwood.raft.jraft.ReplicaCalls.hashes;
 import static io.raftwood.raft.jraft.ReplicaCalls.put;
-import static io.raftwood.raft.jraft.ReplicaCalls.putMany;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -17,32 +16,37 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.RecordMover;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.storage.StorageSnapshot;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group is raised, and its leader stops while the records go into the order of their names. */
 class RecordMoveIT {
   private static final int RECORDS = 6000;
+  private static final int BUNDLE = 500;
 
   @TempDir Path directory;
 
   @Test
   void goesOnUnderTheNextLeaderAndIsTheSameOnEveryReplica() {
+    List<Command> puts =
+        IntStream.range(0, RECORDS).mapToObj(i -> ReplicaCalls.command("k" + i, "v" + i)).toList();
+    List<Command> bundles =
+        IntStream.iterate(0, from -> from < RECORDS, from -> from + BUNDLE)
+            .mapToObj(from -> BundleCodec.ofCommands(puts.subList(from, from + BUNDLE)))
+            .toList();
+    InProcessCluster.storeAtFirstLevel(directory, 3, System.currentTimeMillis(), bundles);
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, JRaftGroupIT.SETTINGS)) {
       int first = cluster.awaitLeader();
-      putMany(cluster, first, 0, RECORDS);
-      assertThat(isMoving(cluster, first)).isFalse();
-      cluster
-          .replica(first)
-          .propose(new KernelCommand.RaiseLevel(2).toCommand(), deadline())
-          .join();
       assertThat(isMoving(cluster, first)).isTrue();
       cluster.stop(first);
 

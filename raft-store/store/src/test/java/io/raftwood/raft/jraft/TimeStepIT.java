@@ -12,7 +12,6 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
@@ -20,7 +19,6 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
-import io.raftwood.raft.entry.KernelCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +38,7 @@ class TimeStepIT {
   private static final long DAY = 24 * HOUR;
   private static final int LOCK_SECONDS = 10;
 
-  private final long began = System.currentTimeMillis();
+  private long began = System.currentTimeMillis();
   private InProcessCluster cluster;
 
   @TempDir Path directory;
@@ -54,7 +52,6 @@ class TimeStepIT {
   @Test
   void timeStepsOverAnOutageBeforeTheFirstReadAndWrite() {
     start(3);
-    raiseLevel();
     write(put("session", 3600));
     Command retried =
         new Command(Family.KV.id(), Optional.of(Bytes.utf8("once")), put("k", 0).payload());
@@ -84,8 +81,7 @@ class TimeStepIT {
   @Test
   void oneWrongClockMovesNothingAndMakesNoStepTooLong() {
     start(3);
-    cluster.setWallClock(cluster.awaitLeader(), -DAY);
-    raiseLevel();
+    restartWithClocks(-DAY, 0, 0);
 
     restartWithClocks(9 * DAY, 0, 0);
     write(put("k", 0));
@@ -98,18 +94,16 @@ class TimeStepIT {
 
   @Test
   void lagFromBeforeTheRaiseStaysUntilAnOperatorStepsIt() {
+    began -= 3 * DAY;
+    InProcessCluster.storeAtFirstLevel(directory, 1, began, List.of(put("day", 86_400)));
     start(1);
-    write(put("k", 0));
-    restartWithClocks(3 * DAY);
-    write(put("day", 86_400));
-    raiseLevel();
     Deadline end = lockEnd();
     write(put("lock", LOCK_SECONDS));
-    restartWithClocks(3 * DAY);
+    restartWithClocks(0);
     assertLockLasts(end);
     assertThat(hours(TimeRow::lagMillis)).isEqualTo(72);
 
-    restartWithClocks(3 * DAY + 2 * HOUR);
+    restartWithClocks(2 * HOUR);
     write(put("k", 0));
     assertThat(hoursStepped()).isEqualTo(2);
     assertThat(hours(TimeRow::lagMillis)).isEqualTo(72);
@@ -125,7 +119,6 @@ class TimeStepIT {
   @Test
   void anOutageBeyondTheLimitIsNotSteppedLaterEither() {
     start(1);
-    raiseLevel();
     restartWithClocks(31 * DAY);
     write(put("k", 0));
     restartWithClocks(31 * DAY);
@@ -146,6 +139,7 @@ class TimeStepIT {
 
   private void start(int size) {
     cluster = new InProcessCluster(directory, size, JRaftGroupIT.SETTINGS);
+    Await.value(PATIENCE, cluster::describe, () -> leader().read(TimeRow::read));
   }
 
   private void restartWithClocks(long... ahead) {
@@ -156,13 +150,6 @@ class TimeStepIT {
       cluster.setWallClock(number, ahead[number]);
       cluster.start(number);
     }
-  }
-
-  private void raiseLevel() {
-    leader()
-        .propose(new KernelCommand.RaiseLevel(Feature.TIME_STEPS.level()).toCommand(), deadline())
-        .join();
-    Await.value(PATIENCE, cluster::describe, () -> leader().read(TimeRow::read));
   }
 
   private JRaftGroup leader() {
