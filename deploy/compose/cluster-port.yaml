@@ -1,4 +1,4 @@
-# Adds the cluster port to compose.yaml; see docs/operations/containers.md. Needs an image after 1.2.0.
+# Adds the cluster port to compose.yaml; see docs/operations/containers.md.
 services:
   n1:
     environment:

@@ -20,14 +20,11 @@ x-settings: &settings
   RAFTWOOD_REDIS_SENTINEL_PORT: "26379"
   # Sentinel gives out the published ports, for clients on this machine.
   RAFTWOOD_REDIS_ANNOUNCE_HOST: 127.0.0.1
-  # Passed on only if your shell or a .env file sets them. Release 1.1.0 knows none of them, and 1.2.0 not all.
+  # Passed on only if your shell or a .env file sets them. All nodes get the same value.
   RAFTWOOD_CLUSTER_FOUNDING_WAIT:
   RAFTWOOD_CLUSTER_LEVEL_RAISE_DELAY:
   RAFTWOOD_HISTORY_MAX_BYTES:
   RAFTWOOD_HISTORY_RETENTION:
-  RAFTWOOD_NODE_ZONE:
-  RAFTWOOD_REDIS_ANNOUNCE_CLUSTER_PORT:
-  RAFTWOOD_REDIS_ANNOUNCE_CLUSTER_TLS_PORT:
   RAFTWOOD_REDIS_CLUSTER_PORT:
   RAFTWOOD_REDIS_CLUSTER_TLS_PORT:
   RAFTWOOD_STORAGE_READ_THREADS:
@@ -39,6 +36,7 @@ services:
     environment:
       <<: *settings
       RAFTWOOD_NODE_NAME: n1
+      RAFTWOOD_NODE_ZONE: ${RAFTWOOD_ZONE_N1:-}
       RAFTWOOD_RAFT_HOST: n1
       RAFTWOOD_REDIS_ANNOUNCE_PORT: "6379"
       RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26379"
@@ -50,6 +48,7 @@ services:
     environment:
       <<: *settings
       RAFTWOOD_NODE_NAME: n2
+      RAFTWOOD_NODE_ZONE: ${RAFTWOOD_ZONE_N2:-}
       RAFTWOOD_RAFT_HOST: n2
       RAFTWOOD_REDIS_ANNOUNCE_PORT: "6380"
       RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26380"
@@ -61,6 +60,7 @@ services:
     environment:
       <<: *settings
       RAFTWOOD_NODE_NAME: n3
+      RAFTWOOD_NODE_ZONE: ${RAFTWOOD_ZONE_N3:-}
       RAFTWOOD_RAFT_HOST: n3
       RAFTWOOD_REDIS_ANNOUNCE_PORT: "6381"
       RAFTWOOD_REDIS_ANNOUNCE_SENTINEL_PORT: "26381"
