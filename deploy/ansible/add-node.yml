@@ -35,6 +35,16 @@
         fail_msg: "-e node=NAME: {{ node | default('') }} is not in the inventory. Add it at the end of the hosts."
         quiet: true
 
+    - name: Find the release
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: release.yml
+
+    - name: Check the cluster's feature level
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: floor.yml
+
     - name: Wait until this node is ready
       ansible.builtin.include_role:
         name: raftwood

@@ -33,6 +33,16 @@
         fail_msg: "-e replace=NAME: {{ replace | default('') }} is not in the inventory, or there is no majority without it."
         quiet: true
 
+    - name: Find the release
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: release.yml
+
+    - name: Check the cluster's feature level
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: floor.yml
+
     - name: Wait until this node is ready
       ansible.builtin.include_role:
         name: raftwood

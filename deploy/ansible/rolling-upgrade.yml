@@ -4,7 +4,7 @@
 # nodes that are done are passed over. At the end the cluster's feature level is raised, and with that the way back to the
 # older release is closed. -e raftwood_raise_level=false leaves it open for cluster.level-raise-delay. Back to the older
 # release: the same with its archive. When a node does not come up with what it has now, -e raftwood_repair=true does not
-# wait for it; that node then goes first.
+# wait for it; that node then goes first. A cluster that is too old for this is refused: see full-stop-upgrade.yml.
 - name: Look at the cluster and bring the release to all hosts
   hosts: raftwood
   become: true
@@ -146,7 +146,7 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: level.yml
-      when: raftwood_level_known.stdout | default(1) | int > 1 and raftwood_raise_level | default(true) | raftwood_bool
+      when: raftwood_raise_level | default(true) | raftwood_bool
       run_once: true
 
 - name: Tidy up

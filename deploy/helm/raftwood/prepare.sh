@@ -1,11 +1,18 @@
 #!/usr/bin/env bash
-# Runs in the new image, which may be that of 1.0.0, before Helm changes anything. If it fails, the release stays as it is.
-# usage: prepare.sh NAME NODES [SHA-256 of a newly generated password]
+# Runs in the new image before Helm changes anything. If it fails, the release stays as it is.
+# usage: prepare.sh NAME NODES WAYS-TO-UPGRADE [SHA-256 of a newly generated password]
 set -u
-name=$1 nodes=$2 generated=${3-}
+name=$1 nodes=$2 ways=$3 generated=${4-}
 installed=/run/raftwood/installed/raftwood.yaml
 # The job does not try again after REFUSED.
 readonly UNAVAILABLE=3 REFUSED=5
+readonly OLDEST_LEVEL=9
+
+known=$(raftwood version --feature-level)
+if ((known < OLDEST_LEVEL)); then
+  echo "This chart needs an image of 1.3.0 or later. Check image.tag, and image.digest, which wins over it."
+  exit "$REFUSED"
+fi
 
 # Not "config validate", which needs the certificates.
 raftwood config print --config /etc/raftwood/raftwood.yaml >/dev/null || exit "$REFUSED"
@@ -19,6 +26,11 @@ fi
 if [[ ! -f $installed ]]; then
   echo "The settings are valid, and nothing is installed yet."
   exit 0
+fi
+
+if [[ $(raftwood admin level -o json 2>/dev/null) =~ \"level\":\ *([0-9]+) ]] && ((BASH_REMATCH[1] < OLDEST_LEVEL)); then
+  echo "The cluster is at feature level ${BASH_REMATCH[1]}. $ways"
+  exit "$REFUSED"
 fi
 
 raftwood admin nodes reconcile --wait "$nodes"

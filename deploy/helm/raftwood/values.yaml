@@ -8,12 +8,10 @@ commonLabels: {}
 
 image:
   repository: raftwood
-  # Empty = the chart's appVersion.
+  # 1.3.0 or later. Empty = the chart's appVersion.
   tag: ""
   # "sha256:..."; it wins over the tag.
   digest: ""
-  # The release in the image, such as 1.1.0, if the tag does not begin with it. An unknown one counts as 1.0.0.
-  version: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -23,8 +21,8 @@ scaleGuard: true
 # Part of the nodes' addresses, so it cannot change later.
 clusterDomain: cluster.local
 
-# Any setting of docs/operations/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
-# These need an image after 1.1.0:
+# Any setting of docs/reference/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
+# For example:
 #   history: {retention: 24h, max-bytes: 10GiB}   # for "backup save --at"; the volume needs space for it
 #   cluster: {level-raise-delay: 7d}              # how long an upgrade can be rolled back
 #   storage: {read-threads: 64}                   # reads in flight on a slow disk
@@ -55,7 +53,6 @@ antiAffinity:
   required: true
   topologyKey: kubernetes.io/hostname
 # Nodes learn their zone from the label topology.kubernetes.io/zone, and prefer to spread over the zones.
-# Needs an image after 1.2.0.
 zones:
   enabled: true
   # Before Kubernetes 1.35 only hosts have that label. An image with sh and kubectl then reads it, with a ClusterRole
@@ -90,7 +87,7 @@ service:
   # Other types need TLS.
   type: ClusterIP
   annotations: {}
-# Serves clients of Redis Cluster on port 7000. Needs an image after 1.2.0.
+# Serves clients of Redis Cluster on port 7000.
 clusterPort: false
 # Lets only the nodes reach the Raft port. Without TLS nothing else protects it.
 networkPolicy: true
@@ -126,7 +123,7 @@ backup:
   keep: 7
   # How long after the last backup the next is overdue. Empty = 26h, 8d or 32d for a daily, weekly or monthly schedule.
   maxAge: ""
-  # See docs/operations/scheduled-backups.md. Needs an image after 1.1.0.
+  # See docs/operations/scheduled-backups.md.
   upload:
     # A bash command that copies the file in the variable BACKUP_FILE elsewhere.
     command: ""

@@ -16,7 +16,7 @@ raftwood_memory_max: ""
 # Nightly backups; docs/operations/scheduled-backups.md adds the upload.
 # raftwood_backup_schedule: "*-*-* 02:17"
 
-# Any setting of docs/operations/configuration.md. Releases up to 1.1.0 refuse read-threads, level-raise-delay and history.
+# Any setting of docs/reference/configuration.md.
 raftwood_settings:
   storage:
     block-cache: 256MiB
@@ -30,5 +30,5 @@ raftwood_settings:
   # redis:
   #   tls-port: 6380
   #   sentinel-tls-port: 26380
-  #   # For clients of Redis Cluster; releases up to 1.2.0 refuse it. With raftwood_insecure: cluster-port
+  #   # For clients of Redis Cluster. With raftwood_insecure: cluster-port
   #   cluster-tls-port: 7000

@@ -50,19 +50,23 @@ app.kubernetes.io/component: node
 {{- define "raftwood.adminSecret" }}{{ .Values.auth.secret | default (printf "%s-admin" (include "raftwood.name" .)) }}{{ end }}
 {{- define "raftwood.caSecret" }}{{ .Values.tls.secret | default (printf "%s-0-tls" (include "raftwood.name" .)) }}{{ end }}
 
-{{/* Empty unless the image is known to be of release 1.1 or later. */}}
-{{- define "raftwood.since11" -}}
-{{ if coalesce .Values.image.version .Values.image.tag .Chart.AppVersion | regexMatch "^v?1[.][1-9]" }}true{{ end }}
+{{/* Takes an image's name, and is empty unless its tag names a release before 1.3.0. A digest wins over the tag. */}}
+{{- define "raftwood.tooOld" -}}
+{{ if regexMatch ":v?1[.][0-2]([.]0)?([-_][^/@]*)?$" . }}true{{ end }}
 {{- end }}
 
-{{/* The same for release 1.3. A digest alone may be that of 1.2.0, which a former chart has installed. */}}
-{{- define "raftwood.since13" -}}
-{{ if coalesce .Values.image.version .Values.image.tag .Values.image.digest .Chart.AppVersion | regexMatch "^v?1[.]([3-9]|[1-9][0-9])" }}true{{ end }}
+{{- define "raftwood.waysToUpgrade" -}}
+{{- $kubectl := print "kubectl -n " .Release.Namespace }}
+{{- $name := include "raftwood.name" . -}}
+This chart replaces pods one at a time only from 1.3.0 at feature level 9. Nothing was changed.
+Either upgrade to 1.3.0 with that release's chart, run "{{ $kubectl }} exec {{ $name }}-0 -- raftwood admin level raise", and repeat this upgrade.
+Or take a backup, stop all nodes with "{{ $kubectl }} scale statefulset/{{ $name }} --replicas=0", and repeat this upgrade once the pods are gone. There is then no way back below 1.3.0.
+See docs/operations/kubernetes.md, Upgrade.
 {{- end }}
 
 {{/* Empty without a user for applications. Who brings the admin's Secret may be unable to keep a generated one. */}}
 {{- define "raftwood.appSecret" -}}
-{{- if and (.Values.auth.app).user (include "raftwood.since11" .) }}
+{{- if (.Values.auth.app).user }}
 {{- if .Values.auth.app.secret }}{{ .Values.auth.app.secret }}
 {{- else if not .Values.auth.secret }}{{ include "raftwood.name" . }}-app
 {{- end }}

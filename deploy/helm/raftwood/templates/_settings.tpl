@@ -8,11 +8,11 @@ cluster:
 {{- if include "raftwood.tls" . }}
 http: {host: 0.0.0.0, port: 8082, plain: false}
 https: {port: 8443}
-redis: {tls-port: 6379}
+redis: {tls-port: 6379, sentinel-tls-port: 26379}
 tls: {ca: /run/raftwood/client/ca.crt}
 {{- else }}
 http: {host: 0.0.0.0, port: 8082}
-redis: {port: 6379}
+redis: {port: 6379, sentinel-port: 26379}
 insecure: true
 {{- end }}
 {{- end }}
@@ -21,15 +21,12 @@ insecure: true
 All settings by their dotted keys, as JSON: {file: {...}, variables: {...}}.
 
 A pod that restarts during an upgrade keeps its image and variables, but reads the new ConfigMap, and would reject a
-setting that it does not know. So the settings that are newer than 1.0.0 are variables.
+setting that it does not know. So every new setting is a variable. It stays one in later charts, or a pod that restarts
+during a rollback would find it in neither place.
 */}}
 {{- define "raftwood.settings" -}}
-{{- $defaults := dict }}
+{{- $defaults := dict "node.drain-delay" "10s" }}
 {{- $own := include "raftwood.ownSettings" . | fromYaml }}
-{{- if include "raftwood.since11" . }}
-  {{- $_ := set $defaults "node.drain-delay" "10s" }}
-  {{- $_ := set $own.redis (empty (include "raftwood.tls" .) | ternary "sentinel-port" "sentinel-tls-port") 26379 }}
-{{- end }}
 {{- if .Values.clusterPort }}
   {{- $_ := set $own.redis (empty (include "raftwood.tls" .) | ternary "cluster-port" "cluster-tls-port") 7000 }}
 {{- end }}

@@ -2,7 +2,7 @@
 
 {{/* Empty unless the nodes are to know and use zones. */}}
 {{- define "raftwood.zoned" -}}
-{{ if and (include "raftwood.since13" .) (ne (toString (.Values.zones).enabled) "false") }}true{{ end }}
+{{ if ne (toString (.Values.zones).enabled) "false" }}true{{ end }}
 {{- end }}
 
 {{/* Whose label gives a node its zone: "pod", "host", or empty if there is none or the values name one. */}}

@@ -36,7 +36,6 @@ spec:
               args: [backup, rotate, /backups, --keep, {{ quote .Values.backup.keep }}
                 {{- with $upload.command }}, --upload, {{ replace "$" "$$" . | quote }}{{ end }}]
               env: {{- include "raftwood.jobEnv" . | nindent 16 }}
-                {{- /* Not a flag, which images up to 1.1.0 would refuse. */}}
                 - {name: RAFTWOOD_BACKUP_MAX_AGE, value: {{ include "raftwood.backupMaxAge" . | quote }}}
                 {{- if $upload.rcloneImage }}
                 - {name: PATH, value: "/opt/rclone:/usr/local/bin:/usr/bin:/bin"}

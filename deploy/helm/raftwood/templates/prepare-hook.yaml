@@ -48,6 +48,7 @@ spec:
           args:
             - {{ $name | quote }}
             - {{ include "raftwood.nodes" . | quote }}
+            - {{ include "raftwood.waysToUpgrade" . | quote }}
             {{- if not (or .Values.auth.secret (lookup "v1" "Secret" .Release.Namespace (include "raftwood.adminSecret" .))) }}
             - {{ include "raftwood.newAdminPassword" . | sha256sum | quote }}
             {{- end }}

@@ -11,9 +11,7 @@ spec:
   ports:
     - {name: http, port: {{ include "raftwood.httpPort" . }}, appProtocol: {{ include "raftwood.scheme" . }}}
     - {name: raft, port: 9082}
-    {{- if include "raftwood.since11" . }}
     - {name: sentinel, port: 26379}
-    {{- end }}
     {{- if .Values.clusterPort }}
     - {name: cluster, port: 7000}
     {{- end }}

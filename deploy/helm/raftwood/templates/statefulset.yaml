@@ -67,9 +67,7 @@ spec:
             - {name: http, containerPort: {{ $port }}}
             - {name: redis, containerPort: 6379}
             - {name: raft, containerPort: 9082}
-            {{- if include "raftwood.since11" . }}
             - {name: sentinel, containerPort: 26379}
-            {{- end }}
             {{- if .Values.clusterPort }}
             - {name: cluster, containerPort: 7000}
             {{- end }}

@@ -15,7 +15,7 @@ argument_specs:
         description: Address that clients and nodes reach this node by; both ports bind to it. Default ansible_host.
       raftwood_zone:
         type: str
-        description: The host's availability zone (node.zone). Give one to all hosts or to none. Needs a release after 1.2.0.
+        description: The host's availability zone (node.zone). Give one to all hosts or to none.
       raftwood_http_port:
         type: int
         description: Port of the HTTP API.
@@ -82,7 +82,7 @@ argument_specs:
         description: The unit's MemoryMax, or empty. What a node needs must fit (docs/operations/sizing.md, A node).
       raftwood_settings:
         type: dict
-        description: Further settings of docs/operations/configuration.md, nested as in the YAML file; they win.
+        description: Further settings of docs/reference/configuration.md, nested as in the YAML file; they win.
       raftwood_secret_files:
         type: list
         elements: dict

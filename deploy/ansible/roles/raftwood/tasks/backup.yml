@@ -2,17 +2,12 @@
 - name: Install the timer
   when: inventory_hostname in raftwood_timer_hosts
   block:
-    # So that a job that never starts is overdue too. Releases up to 1.1.0 exit with 2: they can save, but not upload.
-    - name: Tell the cluster to expect backups (an upload needs a release after 1.1.0)
+    # So that a job that never starts is overdue too.
+    - name: Tell the cluster to expect backups
       ansible.builtin.command:
         argv: ["{{ raftwood_program }}", backup, expect, "{{ raftwood_backup_max_age }}", -e, "{{ raftwood_endpoints }}"]
       environment: "{{ raftwood_environment }}"
-      register: raftwood_expected
       changed_when: false
-      failed_when:
-        - raftwood_expected.rc != 0
-        - raftwood_expected.stderr is not search('level-too-low|feature level')
-        - raftwood_expected.rc != 2 or raftwood_backup_upload is truthy or 'maximum age' in raftwood_expected.stderr
 
     - name: Make the directory of backups
       ansible.builtin.file:
@@ -58,7 +53,7 @@
     - name: Remove the timer
       ansible.builtin.include_tasks: no-backup.yml
 
-    # An older cluster expects none anyway. After any other failure, the alert's runbook entry has this command.
+    # After a failure, the alert's runbook entry has this command.
     - name: Tell the cluster to expect no backups
       ansible.builtin.command:
         argv: ["{{ raftwood_program }}", backup, expect, "0", -e, "{{ raftwood_endpoints }}"]

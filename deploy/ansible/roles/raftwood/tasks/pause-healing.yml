@@ -1,6 +1,6 @@
 ---
 # Nodes of two versions hold healing up, but a first node that does not start looks dead. Sets raftwood_healing_paused.
-# A pause that an operator has set stays as it is. Releases up to 1.2.0 do not heal, and refuse the command.
+# A pause that an operator has set stays as it is.
 - name: Pause healing
   ansible.builtin.shell: |
     healing() { {{ raftwood_release_dir | quote }}/raftwood admin healing "$@" -e {{ raftwood_endpoints | quote }}; }

@@ -33,6 +33,9 @@
 - name: Choose how nodes speak with each other
   ansible.builtin.include_tasks: tls.yml
 
+- name: Check the cluster's feature level
+  ansible.builtin.include_tasks: floor.yml
+
 - name: Check the schedule of backups
   ansible.builtin.include_tasks: backup-preflight.yml
   when: raftwood_backup_schedule is truthy

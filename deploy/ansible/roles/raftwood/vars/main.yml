@@ -7,6 +7,10 @@ raftwood_data_dir: /var/lib/raftwood/data
 raftwood_tls_directory: /etc/raftwood/tls
 raftwood_authority: "{{ raftwood_tls_directory }}/ca.crt"
 
+# The lowest feature level at which a cluster is upgraded node by node, and the release that brought it.
+raftwood_oldest_level: 9
+raftwood_oldest_release: 1.3.0
+
 # INI inventories and -e give strings, and the string "false" counts as true. Tasks and templates use these converted values,
 # which have names of their own because nothing overrides -e. tasks/variables.yml refuses what cannot be converted.
 raftwood_is_insecure: "{{ raftwood_insecure | raftwood_bool }}"
