@@ -17,7 +17,7 @@ deploy() {
   nsenter --net="/run/netns/$namespace" python3 "$here/wire.py" "hello from the lab" >"$work/wire.json" &
   wire_pid=$!
   must_play site
-  if [[ $secure = yes ]]; then speak tls; else speak plain; fi
+  speak tls
   for host in n1 n2 n3; do ready "$host" || fail "$host is not ready"; done
   call n1 "/put?key=greeting" -X PUT --data-binary "hello from the lab" >/dev/null || fail "put"
   [[ $(call n3 "/get?key=greeting") = "hello from the lab" ]] || fail "get"
@@ -26,9 +26,10 @@ deploy() {
   wait "$wire_pid" || code=$?
   wire_pid=
   say "on the wire: $(<"$work/wire.json")"
-  [[ $secure = no || $code = 0 ]] || fail "something was not encrypted"
-  [[ $secure = no ]] || no_stranger
-  [[ -n $previous ]] || { await 30 "a zone may fail" a_zone_may_fail && say "one zone may fail"; }
+  [[ $code = 0 ]] || fail "something was not encrypted"
+  no_stranger
+  await 30 "a zone may fail" a_zone_may_fail
+  say "one zone may fail"
 }
 
 a_zone_may_fail() { [[ $(call n1 /health) = *'"zones":"One zone may fail."'* ]]; }
@@ -90,11 +91,9 @@ check_upgrade() {
   end_load || fail "the load saw failures"
   all_equal
   on n1 readlink /opt/raftwood/current
-  if [[ -z $previous ]]; then
-    [[ $(on_each 'journalctl -u raftwood -o cat') = *'action=admin/healing/pause '* ]] || fail "healing was not paused"
-    [[ $(call n1 /admin/healing | tr -d '[:space:]') = '{"delayMillis":1800000,"remarks":[]}' ]] ||
-      fail "healing was not resumed"
-  fi
+  [[ $(on_each 'journalctl -u raftwood -o cat') = *'action=admin/healing/pause '* ]] || fail "healing was not paused"
+  [[ $(call n1 /admin/healing | tr -d '[:space:]') = '{"delayMillis":1800000,"remarks":[]}' ]] ||
+    fail "healing was not resumed"
   deployed=$other
   must_play rolling-upgrade
   say "a second run passed over all nodes"
@@ -132,18 +131,36 @@ check_repair() {
 }
 
 check_rollback() {
-  local old=$work/old/raftwood-1.1.0-linux-x86_64 before
+  local old=$work/old/raftwood-1.2.0-linux-x86_64 before
   local state='systemctl show -p MainPID raftwood; readlink /opt/raftwood/current; cat /etc/raftwood/raftwood.yaml'
-  # As much of release 1.1.0 as the playbook may use.
+  # As much of release 1.2.0 as the playbook may use.
   mkdir -p "$old/runtime/lib/server"
   touch "$old"/{raftwood.jsa,runtime/lib/server/classes.jsa}
-  printf '#!/bin/sh\n[ "$*" = version ] || exit 2\necho "raftwood 1.1.0 (Java 17)"\n' >"$old/raftwood"
+  printf '#!/bin/sh\n[ "$*" = "version --feature-level" ] || exit 2\necho 8\n' >"$old/raftwood"
   chmod +x "$old/raftwood"
   tar -C "$work/old" -czf "$old.tar.gz" "${old##*/}"
   before=$(on_each "$state")
-  raftwood_tarball=$old.tar.gz must_fail 'knows levels up to 7' rolling-upgrade
+  raftwood_tarball=$old.tar.gz must_fail 'does not know feature level' rolling-upgrade
   must_refuse "No node was stopped.*unknown key 'log.newer'" rolling-upgrade -e '{"raftwood_settings": {"log": {"newer": 1}}}'
   [[ $(on_each "$state") = "$before" ]] || fail "a node was touched"
+}
+
+check_stop() {
+  local other before
+  other=$work/stop/$(basename "$tarball")
+  other_release stop
+  power_off n3
+  raftwood_tarball=$other must_play full-stop-upgrade --limit '!n3'
+  [[ $(call n1 "/get?key=greeting") = "hello from the lab" ]] || fail "get"
+  before=$(on n1 systemctl show -p MainPID raftwood)
+  power_on n3
+  await 180 "n3 is ready" ready n3
+  raftwood_tarball=$other must_play full-stop-upgrade
+  deployed=$other
+  [[ $(on n1 systemctl show -p MainPID raftwood) = "$before" ]] || fail "the second run stopped n1"
+  [[ $(on_each readlink /opt/raftwood/current | grep -c "$(sha256sum "$other" | cut -c 1-12)") = 3 ]] ||
+    fail "not all nodes were upgraded"
+  all_equal
 }
 
 # An upgrade under load in whose middle the node that would be the last loses its power.
@@ -366,7 +383,7 @@ check_backup() {
   must_play destroy -e destroy_name=lab
   ! on n1 systemctl is-active raftwood-backup.timer || fail "the timer outlives the cluster"
   must_play site
-  [[ $secure = no ]] || no_stranger
+  no_stranger
   must_play restore -e backup="$file" -e backup_from=controller -e restore_name=lab
   after=$(on n1 "$credentials" raftwood export - -e "$(endpoints)" | sort | sha256sum)
   [[ $before = "$after" ]] || fail "what was restored differs"

@@ -3,7 +3,6 @@
 # shellcheck shell=bash disable=SC2154
 
 hosts=(n1 n2 n3)
-secure=yes # no: the inventory says raftwood_insecure, and nodes speak plain
 format=yaml extra=() # of the inventory: see use_ini
 speaks=plain # how nodes are asked, with the next two: see speak
 identity=() # options of curl
@@ -16,11 +15,11 @@ fail() {
   exit 1
 }
 address() { echo "198.18.0.${1#n}"; }
-# A host's variables, each as NAME$2VALUE. An older build knows no zones.
+# A host's variables, each as NAME$2VALUE.
 host_variables() {
   local zones=(c a b)
   echo "ansible_host$2$(address "$1")"
-  [[ -n $previous ]] || echo "raftwood_zone$2${zones[${1#n} % 3]}"
+  echo "raftwood_zone$2${zones[${1#n} % 3]}"
 }
 in_lab() { nsenter --net="/run/netns/$namespace" "$@"; }
 on() { in_lab ssh -F "$work/ssh_config" "$@"; }
@@ -129,7 +128,6 @@ add_hosts() {
 write_inventory() {
   local host variables=(ansible_user=root "ansible_ssh_common_args=-F $work/ssh_config" raftwood_cluster_name=lab
     raftwood_heap=256m "raftwood_certificates=$work/certificates" "raftwood_controller_program=$work/program/raftwood")
-  [[ $secure = yes ]] || variables+=(raftwood_insecure=true)
   mkdir -p "$work/inventory"
   rm -f "$work/inventory"/hosts*
   if [[ $format = ini ]]; then
@@ -150,7 +148,7 @@ write_inventory() {
 
 # use_ini [NAME=VALUE...]: from now on the inventory is INI, and these variables alone say how secure the cluster is.
 use_ini() {
-  format=ini secure=yes extra=("$@")
+  format=ini extra=("$@")
   write_inventory
 }
 

@@ -11,7 +11,7 @@ from runtime import Lab, attempt, passed, run, until
 
 UPGRADE = ("upgrade", "db", CHART, "--reuse-values")
 WRONG_IMAGE = "--set=image.repository=raftwod"
-# 1.0.0 knows none of these, and 1.1.0 only the first.
+FORMER = "1.3.0"
 NEW_SETTINGS = {
     "redis.work-max": "1GiB",
     "cluster.level-raise-delay": "never",
@@ -26,28 +26,27 @@ def level(release: Release, *words: str) -> int:
 
 
 def upgrade(lab: Lab) -> None:
-    (chart,) = Path(os.environ["RAFTWOOD_FORMER_DIST"]).glob("raftwood-*.tgz")
-    former = chart.stem.removeprefix("raftwood-")
-    assert f"raftwood:{former}" not in lab.images, f"the new image has the version {former} too"
-    lab.load(chart.with_name(f"raftwood-{former}-image-{os.uname().machine}.tar"))
+    dist = Path(os.environ["RAFTWOOD_FORMER_DIST"])
+    # Under another name, because the new image has the same version until it is released.
+    lab.load(dist / f"raftwood-{FORMER}-image-{os.uname().machine}.tar", "former")
     release = Release(lab, tls=False)
     pods = release.kubelet.pods
-    release.helm("install", "db", chart, THRIFT)
+    release.helm("install", "db", dist / f"raftwood-{FORMER}.tgz", THRIFT, "--set=image.repository=former")
     writer = release.start_writer()
     former_level = level(release, "raise")
-    passed(f"the chart and the image of {former} take writes at level {former_level}")
+    passed(f"the chart and the image of {FORMER} take writes at level {former_level}")
 
     old = dict(pods)
     release.kubelet.held.add("db-2")
     settings = [f"--set=settings.{key}={value}" for key, value in NEW_SETTINGS.items()]
-    run("helm", *UPGRADE, *settings, "--set=auth.app.user=default")
+    run("helm", *UPGRADE, *settings, "--set=image.repository=raftwood")
     until("db-2 is replaced", lambda: pods.get("db-2", old["db-2"]) is not old["db-2"])
     until("db-2 is ready", pods["db-2"].ready)
     old["db-0"].container.stop(signal.SIGKILL)
     old["db-0"].start()
     until("db-0 is ready", old["db-0"].ready)
-    assert pods["db-0"].spec["image"] == f"raftwood:{former}"
-    passed(f"midway, a pod of {former} was killed, and started with the new ConfigMap")
+    assert pods["db-0"].spec["image"] == f"former:{FORMER}"
+    passed(f"midway, a pod of {FORMER} was killed, and started with the new ConfigMap")
 
     written = len(writer.acknowledged)
     release.kubelet.held.clear()

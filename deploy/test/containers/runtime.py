@@ -67,10 +67,10 @@ class Lab:
         for name in ("hosts", "resolv.conf"):
             run("mount", "--bind", work / name, f"/etc/{name}")
 
-    def load(self, archive: Path) -> Image:
-        """Makes raftwood-VERSION-image-*.tar available as raftwood:VERSION."""
+    def load(self, archive: Path, repository: str = "raftwood") -> Image:
+        """Makes raftwood-VERSION-image-*.tar available as REPOSITORY:VERSION."""
         version = archive.name.removeprefix("raftwood-").split("-image-")[0]
-        image = self.images[f"raftwood:{version}"] = Image(archive, self.work / "images" / version)
+        image = self.images[f"{repository}:{version}"] = Image(archive, self.work / "images" / repository / version)
         return image
 
     def host(self, name: str) -> str:
