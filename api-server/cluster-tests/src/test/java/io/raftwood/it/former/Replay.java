@@ -6,6 +6,7 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.apply.Containment;
@@ -13,17 +14,17 @@ import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.redis.machine.FlushMachine;
 import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageCursor;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -31,7 +32,7 @@ import java.util.zip.CRC32C;
  * too.
  */
 final class Replay {
-  private static final int ENTRIES_PER_DIGEST = 500;
+  private static final int ENTRIES_PER_CHECKSUM = 250;
 
   private final OverlayBatch rows = new OverlayBatch(new InMemoryTablet("empty"));
   private final PendingChanges reported = new PendingChanges();
@@ -45,33 +46,44 @@ final class Replay {
     if (level >= FeatureLevel.RELEASE_1_2) {
       machines.add(charges.observe(new FlushMachine()));
       machines.add(charges.observe(new EvictionMachine()));
-      machines.add(charges.observe(new RestoreMachine(List.of(new RecordArchive()))));
+      machines.add(
+          charges.observe(
+              new RestoreMachine(
+                  level >= FeatureLevel.RELEASE_1_3
+                      ? List.of(new RecordArchive(), new LibraryArchive())
+                      : List.of(new RecordArchive()))));
+    }
+    if (level >= FeatureLevel.RELEASE_1_3) {
+      machines.add(charges.observe(new MeasurementMachine()));
     }
     applier = new EntryApplier(machines, reported, Containment.NONE);
   }
 
   /**
-   * Takes the level, a file with an entry in Base64 on each line, and a file for the outcomes.
-   * Prints which build applies them.
+   * What an entry has led to.
+   *
+   * @param result with the length of its changes and events
+   * @param rows a checksum of all rows, which only some outcomes have
    */
-  public static void main(String[] arguments) throws IOException {
-    System.out.println(EntryApplier.class.getProtectionDomain().getCodeSource().getLocation());
-    List<String> entries = Files.readAllLines(Path.of(arguments[1]));
-    Files.write(Path.of(arguments[2]), outcomes(Integer.parseInt(arguments[0]), entries));
+  record Outcome(String result, String charges, String rows) {
+    /** A word for each component. */
+    String digest() {
+      return "%08x %08x %s".formatted(result.hashCode(), charges.hashCode(), rows);
+    }
   }
 
-  /** For each entry its result, events and charges, and now and then a checksum of all rows. */
-  static List<String> outcomes(int level, List<String> entries) {
+  /** Applies each entry when its outcome is asked for. */
+  static Iterator<Outcome> outcomes(int level, List<Bytes> entries) {
     Replay replay = new Replay(level);
-    List<String> outcomes = new ArrayList<>();
-    for (int index = 1; index <= entries.size(); index++) {
-      outcomes.add(
-          replay.apply(index, Bytes.wrap(Base64.getDecoder().decode(entries.get(index - 1)))));
-      if (index % ENTRIES_PER_DIGEST == 0 || index == entries.size()) {
-        outcomes.add("rows " + replay.checksum());
-      }
-    }
-    return outcomes;
+    return IntStream.rangeClosed(1, entries.size())
+        .mapToObj(index -> replay.outcome(entries, index))
+        .iterator();
+  }
+
+  private Outcome outcome(List<Bytes> entries, int index) {
+    String result = apply(index, entries.get(index - 1));
+    boolean withRows = index % ENTRIES_PER_CHECKSUM == 0 || index == entries.size();
+    return new Outcome(result, charges.drain(), withRows ? "" + checksum() : "-");
   }
 
   private String apply(long index, Bytes entry) {
@@ -79,8 +91,15 @@ final class Replay {
         applier.apply(rows, index, 1, entry).results().stream().reduce(Bytes::concat).orElseThrow();
     long changes = reported.mark();
     reported.clear();
-    return "%d: result %s %d, changes %d%s"
-        .formatted(index, result, Arrays.hashCode(result.unsafeArray()), changes, charges.drain());
+    return "%s %d, changes %d"
+        .formatted(shown(result), Arrays.hashCode(result.unsafeArray()), changes);
+  }
+
+  /** The printable characters at the start. */
+  static String shown(Bytes bytes) {
+    int length = Math.min(bytes.length(), 300);
+    return new String(bytes.unsafeArray(), 0, length, StandardCharsets.ISO_8859_1)
+        .replaceAll("[^ -~]+", " ");
   }
 
   private long checksum() {

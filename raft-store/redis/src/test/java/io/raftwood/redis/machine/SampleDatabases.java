@@ -1,6 +1,6 @@
 package io.raftwood.redis.machine;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.raftwood.redis.machine.SampleLog.expect;
 
 import io.raftwood.backup.RestoreCommand;
 import io.raftwood.backup.RestoreResult;
@@ -34,7 +34,7 @@ record SampleDatabases(InMemoryRedis redis) {
           "rpush list a b",
           "xadd stream 1-1 f v");
 
-  /** Begins with an empty group, and leaves the shared mark, which protects database 0. */
+  /** Begins with an empty database 0, and leaves the shared mark, which protects database 0. */
   void run() {
     purge();
     for (int database : List.of(0, 4)) {
@@ -43,7 +43,7 @@ record SampleDatabases(InMemoryRedis redis) {
     importKeys();
     flushes();
     redis.apply(new KvCommand.Put(RecordId.key(Bytes.utf8("hustdb")), Bytes.utf8("v"), 0, 0));
-    assertThat(flush(0, true, 0)).isEqualTo(FlushCommand.Status.SHARED);
+    expect(flush(0, true, 0) == FlushCommand.Status.SHARED);
   }
 
   private void purge() {
@@ -61,7 +61,7 @@ record SampleDatabases(InMemoryRedis redis) {
     List<Eviction.Victim> victims = fill(database);
     call(database, "rpush list c");
     Bytes result = redis.apply(new Eviction(database, false, victims).toCommand());
-    assertThat(Eviction.RESULT.decode(result)).isEqualTo(WRITES.size() - 1);
+    expect(Eviction.RESULT.decode(result) == WRITES.size() - 1);
   }
 
   private void importKeys() {
@@ -74,22 +74,22 @@ record SampleDatabases(InMemoryRedis redis) {
       Bytes id = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
       Bytes put = new RestoreCommand.Put(id, rule, Family.KV.id(), items, true).encode();
       Bytes result = redis.apply(Command.of(Family.RESTORE.id(), put));
-      assertThat(RestoreResult.decode(result).written()).isPositive();
+      expect(RestoreResult.decode(result).written() > 0);
     }
   }
 
   /** A small database loses single rows, and a large one ranges. */
   private void flushes() {
-    assertThat(flush(4, false, KvLimits.FLUSH_EVENTS_MAX)).isEqualTo(FlushCommand.Status.DONE);
+    expect(flush(4, false, KvLimits.FLUSH_EVENTS_MAX) == FlushCommand.Status.DONE);
     for (int eventsMax : List.of(100, KvLimits.FLUSH_EVENTS_MAX)) {
       fill(4);
       call(
           4,
           "mset"
               + String.join("", IntStream.range(0, 6000).mapToObj(" k%d v"::formatted).toList()));
-      assertThat(flush(4, false, eventsMax)).isEqualTo(FlushCommand.Status.DONE);
+      expect(flush(4, false, eventsMax) == FlushCommand.Status.DONE);
     }
-    assertThat(flush(0, true, KvLimits.FLUSH_EVENTS_MAX)).isEqualTo(FlushCommand.Status.DONE);
+    expect(flush(0, true, KvLimits.FLUSH_EVENTS_MAX) == FlushCommand.Status.DONE);
   }
 
   private FlushCommand.Status flush(int database, boolean ifRedisAlone, int eventsMax) {
@@ -113,6 +113,6 @@ record SampleDatabases(InMemoryRedis redis) {
   private void call(int database, String line) {
     RedisReply reply =
         redis.callIn(database, Stream.of(line.split(" ", 0)).map(Bytes::utf8).toList());
-    assertThat(reply).isNotInstanceOf(RedisReply.Error.class);
+    expect(!(reply instanceof RedisReply.Error));
   }
 }

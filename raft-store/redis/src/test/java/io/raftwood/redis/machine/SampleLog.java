@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.entry.EntryCodec;
@@ -16,6 +17,7 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.rdb.DumpPayload;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
@@ -26,12 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The log of a group that gets random commands, transactions and scripts, and meets its limits. */
+/**
+ * The log of a group that gets random commands, transactions and scripts, and meets its limits.
+ * {@code former/record-outcomes} runs it without the tests' libraries.
+ */
 public final class SampleLog {
   private static final String MIB = "v".repeat(1 << 20);
 
@@ -88,6 +91,8 @@ public final class SampleLog {
           "redis.pcall(unpack(ARGV)) return redis.call('hset', 'outcomes', 'job', 'done')",
           "redis.call('lpop', 'jobs') return redis.pcall(unpack(ARGV))");
 
+  private static final String CALLER = "return redis.pcall(unpack(ARGV))";
+
   private final int level;
   private final InMemoryRedis redis;
   private final List<Bytes> entries = new ArrayList<>();
@@ -95,11 +100,15 @@ public final class SampleLog {
 
   private SampleLog(int level) {
     this.level = level;
+    int first = Feature.BYTE_COUNTS.isEnabledAt(level) ? level - 1 : level;
     redis =
         new InMemoryRedis(
-            level, new EvictionMachine(), new RestoreMachine(List.of(new RecordArchive())));
+            first,
+            new EvictionMachine(),
+            new MeasurementMachine(),
+            new RestoreMachine(List.of(new RecordArchive(), new LibraryArchive())));
     limitWork(StorePolicy.DEFAULT_WORK_MAX);
-    entries.add(EntryCodec.encode(0, List.of(new KernelCommand.RaiseLevel(level).toCommand())));
+    entries.add(EntryCodec.encode(0, List.of(new KernelCommand.RaiseLevel(first).toCommand())));
     redis.onEntry(entries::add);
   }
 
@@ -108,6 +117,10 @@ public final class SampleLog {
    */
   public static List<Bytes> entries(int level, long seed, int count) {
     SampleLog log = new SampleLog(level);
+    SampleObjects objects = new SampleObjects(log.redis);
+    if (Feature.BYTE_COUNTS.isEnabledAt(level)) {
+      objects.raiseAndMeasure(level);
+    }
     if (Feature.ATOMIC_FLUSH.isEnabledAt(level)) {
       new SampleDatabases(log.redis).run();
     }
@@ -119,7 +132,10 @@ public final class SampleLog {
                 new RandomCalls(random, RandomCalls.OF_OBJECTS)::next,
                 new SortedSetCalls(random)::next,
                 new GenericCalls(random, StreamCalls.OF_GROUPS)::next));
-    GenericCalls.ALL.forEach(template -> kinds.add(new GenericCalls(random, template)::next));
+    for (String template : GenericCalls.ALL) {
+      // Thousands of random names would double the size of the log.
+      kinds.add(new GenericCalls(random, template.replace("$id*900", "$id*90"))::next);
+    }
     kinds.forEach(kind -> log.sendRandom(random, kind, count));
     if (Feature.NEWER_COMMANDS.isEnabledAt(level)) {
       for (NewerCalls calls : NewerCalls.ALL) {
@@ -130,6 +146,13 @@ public final class SampleLog {
     if (Feature.KEPT_SCRIPTS.isEnabledAt(level)) {
       log.displaceScripts();
       log.repeatLookups();
+    }
+    if (Feature.JSON.isEnabledAt(level)) {
+      SampleCalls.of(random).forEach(kind -> log.sendRandom(random, kind, count));
+      SampleCalls.atLimits().forEach(log::send);
+      log.restoreLibraries();
+      objects.continueImports();
+      objects.loseCount();
     }
     // A low limit ends the endless scripts sooner. Where it must be ignored, a high one would show.
     log.limitWork(Feature.WORK_MAX.isEnabledAt(level) ? 384L << 20 : 4L << 30);
@@ -148,7 +171,10 @@ public final class SampleLog {
       sendRandom(random, kind);
       if (i % 4 == 0) {
         send(words("rpush", "jobs", "job"));
-        WORKERS.forEach(worker -> sendOnFullDisks(script(worker, kind.get())));
+        WORKERS.forEach(worker -> sendInMode(Invocation.Mode.REMOVE_ONLY, worker, kind));
+      }
+      if (i % 8 == 0 && Feature.SCRIPTS_AT_LIMITS.isEnabledAt(level)) {
+        sendInMode(Invocation.Mode.AT_LIMIT, CALLER, kind);
       }
     }
   }
@@ -157,7 +183,7 @@ public final class SampleLog {
     redis.pass(random.nextInt(3));
     switch (random.nextInt(4)) {
       case 0 -> transaction(Stream.generate(kind).limit(5).toList());
-      case 1 -> send(script("return redis.pcall(unpack(ARGV))", kind.get()));
+      case 1 -> send(script(CALLER, kind.get()));
       default -> send(kind.get());
     }
   }
@@ -166,8 +192,34 @@ public final class SampleLog {
     return Stream.concat(words("eval", text, "0").stream(), arguments.stream()).toList();
   }
 
-  private void sendOnFullDisks(List<Bytes> script) {
-    execute(((GenericCommand) parse(script).orElseThrow()).inMode(Invocation.Mode.REMOVE_ONLY));
+  private void sendInMode(Invocation.Mode mode, String text, Supplier<List<Bytes>> kind) {
+    execute(((GenericCommand) parse(script(text, kind.get())).orElseThrow()).inMode(mode));
+  }
+
+  /** A log that misses what it was written for would go unnoticed. */
+  static void expect(boolean reached) {
+    if (!reached) {
+      throw new AssertionError("the sample has another outcome than it was written for");
+    }
+  }
+
+  private void restoreLibraries() {
+    send(words("function", "load", "replace", SampleCalls.library("a", "", "return 1")));
+    RedisReply last =
+        store
+            .execute(
+                new RedisTransaction(
+                    Map.of(),
+                    Stream.of(words("del", "d"), words("function", "dump"))
+                        .map(call -> parse(call).orElseThrow())
+                        .toList()),
+                TestOptions.INLINE)
+            .join()
+            .value();
+    Bytes payload = ((RedisReply.Bulk) ((RedisReply.Array) last).replies().get(1)).value();
+    for (String policy : List.of("append", "replace", "flush")) {
+      send(List.of(Bytes.utf8("function"), Bytes.utf8("restore"), payload, Bytes.utf8(policy)));
+    }
   }
 
   private void dumpAndRestore() {
@@ -215,12 +267,12 @@ public final class SampleLog {
   private void meetLimits() {
     send(words("del", "scores", "list", "large"));
     send(words("set", "large", MIB));
-    for (int first = 0; first < 210_000; first += 70_000) {
-      send(numbered("rpush list", first, i -> Stream.of("" + i)));
-    }
-    for (int first = 0; first < 140_000; first += 70_000) {
-      send(numbered("zadd scores", first, i -> Stream.of("" + i, "" + i)));
-    }
+    send(words(("rpush same" + " v".repeat(70_000)).split(" ", 0)));
+    send(words(("zadd same-scores" + " 1 v".repeat(70_000)).split(" ", 0)));
+    fill("'rpush', 'list'", "i", 210_000);
+    fill("'zadd', 'scores'", "math.floor(i / 2)", 280_000);
+    expect(redis.call("llen", "list").equals(new RedisReply.Number(210_000)));
+    expect(redis.call("zcard", "scores").equals(new RedisReply.Number(140_000)));
     AT_LIMITS.lines().forEach(call -> send(words(call.split(" ", 0))));
     SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
     if (Feature.BACKLOG_LIMITS.isEnabledAt(level)) {
@@ -245,9 +297,14 @@ public final class SampleLog {
     }
   }
 
-  private static List<Bytes> numbered(String head, int first, IntFunction<Stream<String>> part) {
-    Stream<String> parts = IntStream.range(first, first + 70_000).boxed().flatMap(part::apply);
-    return Stream.concat(Stream.of(head.split(" ", 0)), parts).map(Bytes::utf8).toList();
+  /** By scripts, since the log is checked in and so many numbers compress badly. */
+  private void fill(String call, String argument, int arguments) {
+    String script =
+        "local t = {} for i = ARGV[1] + 0, ARGV[1] + 6999 do t[#t + 1] = %s end return redis.call(%s, unpack(t))"
+            .formatted(argument, call);
+    for (int first = 0; first < arguments; first += 7000) {
+      send(words("eval", script, "0", "" + first));
+    }
   }
 
   private static List<Bytes> words(String... arguments) {
