@@ -94,10 +94,7 @@ public final class RestoreMachine implements Machine {
 
   private int level(RestoreCommand.Put command) {
     Archive archive = archive(command.family());
-    int least = command.redisAlone() ? Feature.SHARED_MARK.level() : FeatureLevel.FIRST;
-    return command.items().stream()
-        .mapToInt(archive::level)
-        .reduce(Math.max(least, command.rule().level()), Math::max);
+    return command.items().stream().mapToInt(archive::level).reduce(FeatureLevel.FIRST, Math::max);
   }
 
   @Override

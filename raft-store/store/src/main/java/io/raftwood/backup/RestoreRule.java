@@ -1,8 +1,6 @@
 package io.raftwood.backup;
 
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 
 /**
  * The rule for conflicts between items and stored data. Numbers are part of the format and never
@@ -46,14 +44,6 @@ public enum RestoreRule {
   /** Whether an item takes the place of the element of its name. */
   public boolean overwrites() {
     return this == OVERWRITE || this == CONTINUE_OVERWRITE;
-  }
-
-  /** The lowest feature level that has it. */
-  public int level() {
-    if (continues()) {
-      return Feature.CONTINUED_IMPORTS.level();
-    }
-    return isOfWholeKeys() ? Feature.WHOLE_KEY_IMPORTS.level() : FeatureLevel.FIRST;
   }
 
   int number() {

@@ -1,7 +1,6 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +16,12 @@ public final class PendingChanges implements ChangeSink {
   private final KeyStamps stamps = new KeyStamps();
   private final boolean wanted;
   private long commandRevision;
-  private boolean eventsWanted;
-  private boolean originsWanted;
   private long origin;
   private boolean published;
   private Optional<ChangeTarget> restored = Optional.empty();
 
   private PendingChanges(boolean wanted) {
     this.wanted = wanted;
-    this.eventsWanted = wanted;
   }
 
   public PendingChanges() {
@@ -37,15 +33,9 @@ public final class PendingChanges implements ChangeSink {
     return new PendingChanges(false);
   }
 
-  /** The next commands are applied at this feature level. */
-  public void atLevel(int level) {
-    eventsWanted = wanted && Feature.EVENTS.isEnabledAt(level);
-    originsWanted = Feature.CLIENT_TRACKING.isEnabledAt(level);
-  }
-
   /** The next events have this {@link KeyEvent#origin}. */
   public void from(long commandOrigin) {
-    origin = originsWanted ? commandOrigin : 0;
+    origin = commandOrigin;
   }
 
   /**
@@ -78,7 +68,7 @@ public final class PendingChanges implements ChangeSink {
   @Override
   public void event(int database, EventName name, int type, Bytes key) {
     stamps.stamp(key, commandRevision);
-    if (eventsWanted) {
+    if (wanted) {
       ChangeLayout.Content content = KeyEvent.content(database, name, type, key, origin);
       if (name != EventName.RESTORE || isNewlyRestored(content.what())) {
         events.add(name, content);
@@ -95,7 +85,7 @@ public final class PendingChanges implements ChangeSink {
 
   @Override
   public void message(Message.Scope scope, Bytes channel, Bytes payload) {
-    if (eventsWanted) {
+    if (wanted) {
       events.add(ChangeType.PUT, Message.content(scope, channel, payload));
       published = true;
     }
@@ -112,17 +102,10 @@ public final class PendingChanges implements ChangeSink {
     events.dropBehind((int) (mark >> Integer.SIZE));
   }
 
-  /**
-   * Marks what was reported since {@code mark} as the changes of one command or transaction.
-   *
-   * @param level the group's feature level: nodes below {@link Feature#CHANGE_MARKS} refuse such
-   *     marks
-   */
-  public void join(long mark, int level) {
-    if (Feature.CHANGE_MARKS.isEnabledAt(level)) {
-      records.join((int) mark);
-      events.join((int) (mark >> Integer.SIZE));
-    }
+  /** Marks what was reported since {@code mark} as the changes of one command or transaction. */
+  public void join(long mark) {
+    records.join((int) mark);
+    events.join((int) (mark >> Integer.SIZE));
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 
 /**
  * An element of an object, with the object's metadata, as backups, exports and imports carry it;
@@ -57,11 +56,6 @@ public record ElementItem(
   public ElementItem withValue(Bytes other) {
     return new ElementItem(
         type, object, created, modRevision, expiryMillis, element, other, fieldExpiryMillis);
-  }
-
-  /** The feature level from which a group can store it. */
-  public int level() {
-    return fieldExpiryMillis == 0 ? type.level() : Feature.FIELD_EXPIRY.level();
   }
 
   /** Whether it or its object has expired at {@code clockMillis}. */

@@ -7,8 +7,6 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvCommand.ScoreChange;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import java.util.Optional;
@@ -75,19 +73,6 @@ public final class KvCommandCodec {
   public static boolean removes(Bytes bytes) {
     int tag = tagOf(bytes);
     return tag == PURGE_EXPIRED || isOfRecord(tag, DELETE);
-  }
-
-  /** The lowest feature level at which {@code bytes} may be in a log. */
-  public static int level(Bytes bytes) {
-    if (isExtended(tagOf(bytes))) {
-      return Feature.TTL_RULES.level();
-    }
-    if (bytes.length() > KvLimits.FIRST_VALUE_BYTES_MAX
-        && decode(bytes) instanceof KvCommand.Put put
-        && put.value().length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
-      return Feature.LONGEST_VALUE.level();
-    }
-    return tagOf(bytes) == MOVE_RECORDS ? Feature.RECORDS_BY_NAME.level() : FeatureLevel.FIRST;
   }
 
   /**

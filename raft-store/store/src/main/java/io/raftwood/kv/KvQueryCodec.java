@@ -27,8 +27,6 @@ import io.raftwood.kv.KvQuery.Range;
 import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
@@ -182,20 +180,6 @@ public final class KvQueryCodec {
         || tag == BOUNDED_SCAN
         || tag == COUNT_TABLES
         || tag == COUNT_RANGE;
-  }
-
-  /** The lowest feature level at which all nodes read {@code bytes}, as far as their tag says. */
-  public static int level(Bytes bytes) {
-    int tag = bytes.length() < 2 ? 0 : bytes.at(1);
-    if (tag == BOUNDED_SCAN) {
-      return Feature.SPLITS.level();
-    }
-    if (tag == FOLDER_RANGE) {
-      return Feature.FOLDERS.level();
-    }
-    return tag == RANGE || tag == COUNT_RANGE
-        ? Feature.RECORDS_BY_NAME.level()
-        : FeatureLevel.FIRST;
   }
 
   /** Whether {@code bytes} ask for a page of a range without folders; never throws. */

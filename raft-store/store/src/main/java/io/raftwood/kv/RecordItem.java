@@ -4,8 +4,6 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 
 /**
  * A record with all its metadata, as backups, exports and imports carry it; specified in {@code
@@ -63,16 +61,6 @@ public record RecordItem(
 
   public boolean isExpiredAt(long clockMillis) {
     return expiryMillis != 0 && expiryMillis <= clockMillis;
-  }
-
-  /** The lowest {@link io.raftwood.level.FeatureLevel} of groups that may have this record. */
-  public int level() {
-    if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
-      return Feature.LONGEST_VALUE.level();
-    }
-    return id.kind() == RecordKind.KEY && value.isEmpty()
-        ? Feature.EMPTY_VALUES.level()
-        : FeatureLevel.FIRST;
   }
 
   private static boolean fits(RecordKind kind, Bytes value) {

@@ -21,12 +21,10 @@ import java.util.Optional;
 
 /** The messages between survivors as bytes ({@code docs/internals/formats}). Decoding is total. */
 public final class RecoveryMessages {
+  /** Of the question. Only 1.3.0 sends facts in it, or an order in another than the last format. */
   private static final int FORMAT = 1;
 
-  /** Only where its fields are needed, so that earlier builds can take part otherwise. */
   private static final int EXTENDED_FORMAT = 2;
-
-  /** Likewise. An earlier build rejects a plan in this format before it has changed anything. */
   private static final int MOVED_FORMAT = 3;
 
   private static final Layout<StoredReplicaState> REMAINS =
@@ -50,7 +48,7 @@ public final class RecoveryMessages {
               SurvivorState.class,
               facts -> facts.http().isPresent(),
               f -> facts(f, MOVED_FORMAT))
-          .add(FORMAT, SurvivorState.class, facts -> facts.slots().isEmpty(), f -> facts(f, FORMAT))
+          .add(FORMAT, SurvivorState.class, facts -> false, f -> facts(f, FORMAT))
           .add(EXTENDED_FORMAT, SurvivorState.class, f -> facts(f, EXTENDED_FORMAT));
 
   private static final Layout<Choice> CHOICE =
@@ -75,13 +73,9 @@ public final class RecoveryMessages {
 
   private static final Layout<Order> ORDER =
       Variants.of(Order.class)
-          .add(
-              MOVED_FORMAT,
-              Order.class,
-              order -> !order.plan().moved().isEmpty(),
-              f -> order(f, MOVED_FORMAT))
-          .add(FORMAT, Order.class, order -> isPlain(order.plan()), f -> order(f, FORMAT))
-          .add(EXTENDED_FORMAT, Order.class, f -> order(f, EXTENDED_FORMAT));
+          .add(FORMAT, Order.class, order -> false, f -> order(f, FORMAT))
+          .add(EXTENDED_FORMAT, Order.class, order -> false, f -> order(f, EXTENDED_FORMAT))
+          .add(MOVED_FORMAT, Order.class, f -> order(f, MOVED_FORMAT));
 
   /** A step and the plan that it belongs to. */
   public record Order(RecoveryStep step, RecoveryPlan plan) {}
@@ -121,10 +115,6 @@ public final class RecoveryMessages {
         format == MOVED_FORMAT
             ? Optional.of(f.field(facts -> facts.http().orElseThrow(), ADDRESS))
             : Optional.empty());
-  }
-
-  private static boolean isPlain(RecoveryPlan plan) {
-    return plan.intact().isEmpty() && plan.discarded().isEmpty() && plan.sharding().isEmpty();
   }
 
   private static Order order(Fields<Order> f, int format) {

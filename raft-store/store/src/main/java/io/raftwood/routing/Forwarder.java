@@ -2,7 +2,6 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
@@ -103,7 +102,7 @@ final class Forwarder {
     if (!travelsWithOthers(request)) {
       return sendAlone(address, request, timeout.plus(grace));
     }
-    if (!(request instanceof ForwardRequest.Read read) || !rules.allows(Feature.CACHED_QUERIES)) {
+    if (!(request instanceof ForwardRequest.Read read)) {
       return enqueue(address, request, timeout, grace);
     }
     // A query that waits for the disk would hold up its lane, so it is declined and sent alone.
@@ -355,6 +354,6 @@ final class Forwarder {
         commands.size() == 1
             ? commands.get(0)
             : BundleCodec.ofCommands(commands).routedBy(first.slotEpoch()),
-        commands.size() > 1 && rules.allows(Feature.MERGED_WRITES));
+        commands.size() > 1);
   }
 }

@@ -37,8 +37,6 @@ final class OrderedReads {
   /** Leaves room for the stamp query, since a double collect has at least two groups. */
   private static final int WINDOW_MAX = BundleCodec.QUERIES_MAX;
 
-  private static final Query REVISION = StampQuery.of(List.of());
-
   private final RequestRouter router;
   private final List<Read> open;
   private final RequestOptions options;
@@ -101,9 +99,8 @@ final class OrderedReads {
     }
   }
 
-  private boolean mayCollect(List<Read> reads) {
-    return router.rules().refusal(REVISION).isEmpty()
-        && reads.stream().noneMatch(read -> read.group().equals(RoutedBundle.UNKNOWN));
+  private static boolean mayCollect(List<Read> reads) {
+    return reads.stream().noneMatch(read -> read.group().equals(RoutedBundle.UNKNOWN));
   }
 
   private void collectAgain(List<Read> reads, Map<Integer, Found> first) {

@@ -1,7 +1,6 @@
 package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.ReplicationException;
@@ -21,11 +20,6 @@ public interface RequestRules {
   /** Why {@code query} must not be sent to any node now. */
   default Optional<ReplicationException> refusal(Query query) {
     return Optional.empty();
-  }
-
-  /** Whether all nodes have {@code feature}. */
-  default boolean allows(Feature feature) {
-    return false;
   }
 
   /**

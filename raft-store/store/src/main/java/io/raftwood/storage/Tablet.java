@@ -55,12 +55,6 @@ public interface Tablet extends StorageView, AutoCloseable {
   void flush();
 
   /**
-   * Lets the tablet keep large values in files of their own, until it is closed. Its checkpoints
-   * then have such files too.
-   */
-  default void allowBlobFiles() {}
-
-  /**
    * Bytes on disk that deleted and overwritten rows still take, estimated. What is only in memory
    * does not count.
    */

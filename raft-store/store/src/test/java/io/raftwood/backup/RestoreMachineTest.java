@@ -8,9 +8,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.TotalDecoder;
+import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvResult;
+import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.Command;
@@ -171,19 +173,26 @@ class RestoreMachineTest {
   }
 
   @Test
-  void anEmptyValueOfAKeyIsRestoredOnlyWhereAllNodesReadIt() {
+  void anEmptyValueOfAKeyIsRestored() {
     RecordId key = RecordId.key(Bytes.utf8("k"));
     Bytes empty = new RecordItem(key, 3, 9, 0, Bytes.EMPTY).encode();
     assertThat(put(RestoreRule.IMPORT, List.of(empty)).written()).isEqualTo(1);
     assertThat(RecordItem.decode(target.items(1).get(0)).value()).isEqualTo(Bytes.EMPTY);
-    RestoreMachine machine = new RestoreMachine(List.of(RestoredGroup.ARCHIVE));
-    assertThat(machine.commandLevel(imported(item(1), empty, item(1)))).isEqualTo(3);
-    assertThat(machine.commandLevel(imported(item(1)))).isEqualTo(1);
-    assertThat(machine.commandLevel(imported(Bytes.of(9)))).isEqualTo(1);
-    assertThat(machine.commandLevel(new RestoreCommand.Begin(ID).encode())).isEqualTo(1);
     RecordId field = RecordId.field(Bytes.utf8("t"), Bytes.utf8("f"));
     assertThatThrownBy(() -> new RecordItem(field, 1, 1, 0, Bytes.EMPTY).encode())
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aPutNeedsTheLevelOfItsNewestType() {
+    Bytes name = Bytes.utf8("s");
+    Bytes member = new ElementItem(ObjectType.SET, name, 7, 9, 0, name, Bytes.EMPTY).encode();
+    RestoreMachine machine = new RestoreMachine(List.of(RestoredGroup.ARCHIVE));
+    assertThat(machine.commandLevel(imported(item(1), member, item(1))))
+        .isEqualTo(ObjectType.SET.level());
+    assertThat(machine.commandLevel(imported(item(1)))).isEqualTo(1);
+    assertThat(machine.commandLevel(imported(Bytes.of(9)))).isEqualTo(1);
+    assertThat(machine.commandLevel(new RestoreCommand.Begin(ID).encode())).isEqualTo(1);
   }
 
   private static Bytes imported(Bytes... items) {

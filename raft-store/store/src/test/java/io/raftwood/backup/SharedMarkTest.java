@@ -86,11 +86,4 @@ class SharedMarkTest {
     assertThat(group.apply(put(rule, database, ofRedis)).written()).isOne();
     assertThat(isRedisAlone()).isEqualTo(unmarked);
   }
-
-  @Test
-  void olderNodesGetNoItemsWithAnOrigin() {
-    RestoreMachine machine = new RestoreMachine(List.of(RestoredGroup.ARCHIVE));
-    assertThat(machine.commandLevel(put(RestoreRule.IMPORT, 0, true).encode()))
-        .isEqualTo(Feature.SHARED_MARK.level());
-  }
 }

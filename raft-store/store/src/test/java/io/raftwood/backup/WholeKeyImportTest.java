@@ -86,9 +86,7 @@ class WholeKeyImportTest {
   }
 
   @Test
-  void earlierLevelsHaveNeitherTheRulesNorTheCount() {
-    assertThat(machine.commandLevel(command(RestoreRule.KEEP, STRING))).isEqualTo(level);
-    assertThat(machine.commandLevel(command(RestoreRule.REPLACE, STRING))).isEqualTo(level);
+  void earlierLevelsHaveNoCount() {
     level--;
     assertThat(put(RestoreRule.OVERWRITE, STRING, STRING))
         .isEqualTo(new RestoreResult(Status.DONE, 2, 0, 0, 0, 0));

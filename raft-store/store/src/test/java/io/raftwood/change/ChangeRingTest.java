@@ -6,7 +6,6 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.TotalDecoder;
-import io.raftwood.level.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -235,7 +234,6 @@ class ChangeRingTest {
             heard.add("any");
           }
         };
-    pending.atLevel(FeatureLevel.NEWEST);
     pending.begin(1, 7);
     pending.event(3, EventName.DEL, KeyEvent.STRING, Bytes.utf8("k"));
     pending.event(3, EventName.DEL, KeyEvent.STRING, Bytes.EMPTY);

@@ -89,13 +89,7 @@ class KvCommandCodecTest {
             "field-increment-keep", new KvCommand.Increment(FIELD, -2, Ttl.KEEP, 7),
             "member-put-exact", new KvCommand.Put(MEMBER, Bytes.EMPTY, Ttl.after(1 << 22), 7),
             "score-add-keep", new KvCommand.SetScore(SCORED, ScoreChange.ADD, 5, Ttl.KEEP, 0));
-    extended.forEach(
-        (name, command) -> {
-          keeps(name, command);
-          assertThat(KvCommandCodec.level(GOLDEN.get(name))).as(name).isEqualTo(6);
-        });
-    KvCommand month = new KvCommand.Put(FIELD, VALUE, Ttl.after(KvLimits.TTL_SECONDS_MAX), 0);
-    assertThat(KvCommandCodec.level(KvCommandCodec.encode(month))).isEqualTo(1);
+    extended.forEach(this::keeps);
     notWritten(new KvCommand.Put(FIELD, VALUE, Ttl.after(Ttl.EXACT_SECONDS_MAX + 1), 0));
     notWritten(new KvCommand.Put(FIELD, Bytes.EMPTY, Ttl.KEEP, 0));
   }
@@ -125,19 +119,6 @@ class KvCommandCodecTest {
     KvCommand put =
         new KvCommand.Put(RecordId.key(key), value, Long.MAX_VALUE, KvLimits.VERSION_MAX);
     assertThat(KvCommandCodec.decode(KvCommandCodec.encode(put))).isEqualTo(put);
-  }
-
-  @Test
-  void onlyTheLongestValueWaitsForAFeatureLevel() {
-    Bytes longest = Bytes.wrap(new byte[32 << 20]);
-    RecordId id = RecordId.key(KEY);
-    for (Bytes value : new Bytes[] {longest, longest.slice(1)}) {
-      int level = value.length() == 32 << 20 ? 5 : 1;
-      Bytes put = KvCommandCodec.encode(new KvCommand.Put(id, value, 0, 0));
-      assertThat(KvCommandCodec.level(put)).isEqualTo(level);
-      Bytes item = new RecordItem(id, 1, 0, 0, value).encode();
-      assertThat(RecordItem.decode(item).level()).isEqualTo(level);
-    }
   }
 
   @Test

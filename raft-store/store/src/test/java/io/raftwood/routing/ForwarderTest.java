@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -52,7 +50,6 @@ class ForwarderTest {
       };
   private long now;
   private long distance;
-  private int level = FeatureLevel.NEWEST;
   private final List<Runnable> alarms = new ArrayList<>();
   private final Forwarder forwarder =
       new Forwarder(
@@ -61,11 +58,6 @@ class ForwarderTest {
             @Override
             public boolean isShort(Query query) {
               return query.family() != LONG_FAMILY;
-            }
-
-            @Override
-            public boolean allows(Feature feature) {
-              return feature == Feature.MERGED_WRITES && feature.isEnabledAt(level);
             }
           },
           () -> now,
@@ -166,15 +158,6 @@ class ForwarderTest {
         .containsExactly(false, true, false, false);
     assertThat(asked.get(1)).isNotDone();
     assertThat(asked.get(2).join().result()).isEqualTo(Bytes.utf8("cheap"));
-  }
-
-  @Test
-  void anOlderLeaderGetsPlainBundles() {
-    level = Feature.MERGED_WRITES.level() - 1;
-    writes(3);
-    replyToTheFirst();
-
-    assertThat(((ForwardRequest.Write) sent.get(1)).merged()).isFalse();
   }
 
   @Test

@@ -13,9 +13,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.StampQuery;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
-import io.raftwood.raft.failure.ReplicationException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three groups whose messages are served when the test says. Key n lies in group n % 3. */
 class OrderedReadsTest {
@@ -42,14 +40,13 @@ class OrderedReadsTest {
   private final FakeNetwork network = new FakeNetwork();
   private final RequestRouter router =
       new RequestRouter(
-          network, group -> Optional.empty(), network, timer, PATIENCE, PATIENCE, new Rules());
+          network, group -> Optional.empty(), network, timer, PATIENCE, PATIENCE, query -> false);
   private final List<Runnable> messages = new ArrayList<>();
 
   /** The values at each revision. */
   private final List<Map<Bytes, Bytes>> states = new ArrayList<>(List.of(Map.of()));
 
   private final Map<Bytes, Integer> stamps = new HashMap<>();
-  private boolean hasStamps = true;
   private boolean namesKeys = true;
   private String overloaded = "";
 
@@ -70,9 +67,8 @@ class OrderedReadsTest {
 
   /** Keys have only two values, so that changes are often undone between two rounds. */
   @ParameterizedTest
-  @CsvSource({"true,true", "true,false", "false,true"})
-  void noReadIsOlderThanTheOneBeforeIt(boolean level, boolean named) {
-    hasStamps = level;
+  @ValueSource(booleans = {true, false})
+  void noReadIsOlderThanTheOneBeforeIt(boolean named) {
     namesKeys = named;
     Random random = new Random(1);
     for (int pipeline = 0; pipeline < 1000; pipeline++) {
@@ -209,7 +205,6 @@ class OrderedReadsTest {
           BundleCodec.queries(query.payload()).stream().map(this::evaluate).toList());
     }
     if (query.family() == Family.STAMP.id()) {
-      assertThat(hasStamps).isTrue();
       return StampQuery.evaluate(query.payload(), revision(), key -> stamps.getOrDefault(key, 0));
     }
     return value(revision(), query.payload());
@@ -228,19 +223,5 @@ class OrderedReadsTest {
 
   private int revision() {
     return states.size() - 1;
-  }
-
-  private final class Rules implements RequestRules {
-    @Override
-    public boolean isShort(Query query) {
-      return false;
-    }
-
-    @Override
-    public Optional<ReplicationException> refusal(Query query) {
-      return query.family() == Family.STAMP.id() && !hasStamps
-          ? Optional.of(new LevelTooLowException("level 7"))
-          : Optional.empty();
-    }
   }
 }

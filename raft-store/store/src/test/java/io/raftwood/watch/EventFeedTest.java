@@ -11,7 +11,6 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.fixtures.Await;
-import io.raftwood.level.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +115,7 @@ class EventFeedTest {
       for (FakeNodes.FakeReplica replica : small.replicas.values()) {
         replica.publish(message);
         replica.publish(message);
-        replica.transact(FeatureLevel.NEWEST, keys);
+        replica.transact(keys);
       }
       heard.resumed.complete(null);
       heard.is(

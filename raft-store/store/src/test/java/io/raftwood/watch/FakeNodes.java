@@ -93,10 +93,10 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
       pending.clear();
     }
 
-    /** Puts the keys as one transaction, at a feature level. */
-    void transact(int level, String... keys) {
+    /** Puts the keys as one transaction. */
+    void transact(String... keys) {
       report(keys);
-      pending.join(0, level);
+      pending.join(0);
       show();
     }
 

@@ -8,7 +8,6 @@ import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,24 +34,17 @@ class TransactionEndsTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "1, 1000", "4, 1", "4, 1000"})
   void theLastChangeThatTheFilterTakesEndsATransaction(int node, int pageBytes) {
-    transact(Feature.CHANGE_MARKS.level(), "a1", "b", "a2", "a3", "b");
+    transact("a1", "b", "a2", "a3", "b");
     nodes.put("a4", "a5");
-    transact(Feature.CHANGE_MARKS.level(), "b", "a6", "a7");
+    transact("b", "a6", "a7");
 
     assertThat(read(node, pageBytes)).containsExactly("a1+", "a2+", "a3", "a4", "a5", "a6+", "a7");
   }
 
   @Test
-  void nothingIsMarkedWhileOlderNodesMayAsk() {
-    transact(Feature.CHANGE_MARKS.level() - 1, "a1", "a2");
-
-    assertThat(read(4, 1000)).containsExactly("a1", "a2");
-  }
-
-  @Test
   void aCopyOfARingShowsNoPartOfATransaction() {
     nodes.put("a1");
-    transact(Feature.CHANGE_MARKS.level(), "a2", "a3");
+    transact("a2", "a3");
     RemoteChanges others =
         new RemoteChanges(
             RingKind.RECORDS,
@@ -86,8 +78,8 @@ class TransactionEndsTest {
         .isCompletedExceptionally();
   }
 
-  private void transact(int level, String... keys) {
-    nodes.replicas.values().forEach(replica -> replica.transact(level, keys));
+  private void transact(String... keys) {
+    nodes.replicas.values().forEach(replica -> replica.transact(keys));
   }
 
   /** The names, with a plus where more follows. */

@@ -2,7 +2,6 @@ package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheResultCodec;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
@@ -40,11 +39,6 @@ record LevelRules(
   @Override
   public Optional<ReplicationException> refusal(Query query) {
     return refusal(at -> gate.refusal(query, at));
-  }
-
-  @Override
-  public boolean allows(Feature feature) {
-    return feature.isEnabledAt(level.getAsInt());
   }
 
   /**

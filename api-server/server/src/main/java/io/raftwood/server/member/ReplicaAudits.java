@@ -45,8 +45,7 @@ public final class ReplicaAudits {
    * The next audit of a group, if one is needed.
    *
    * @param start its earliest start
-   * @param timeout for a replica that shows no progress; doubled after each audit without a
-   *     verdict, since older builds show none
+   * @param timeout for a replica that shows no progress; doubled after each audit without a verdict
    */
   private record Next(Deadline start, Duration timeout) {
     static final Next FIRST = new Next(Deadline.after(Duration.ZERO), FIRST_TIMEOUT);

@@ -150,7 +150,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   synchronized void transact(List<KvCommand> all) {
     pending.clear();
     all.forEach(this::applyUnseen);
-    pending.join(0, FeatureLevel.NEWEST);
+    pending.join(0);
     ring.add(pending, index);
     events.addEvents(pending, index);
   }

@@ -3,53 +3,73 @@ package io.raftwood.server.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
-import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisRead;
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.RedisReadCodec;
-import io.raftwood.redis.codec.RedisWriteCodec;
-import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.server.replica.GroupMachines;
-import java.util.stream.Stream;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryContext;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node says to requests that need feature level 4. */
+/** What a node says to requests that need the newest feature level. */
 class LevelRulesTest {
-  private static final Command WRITE =
-      Command.of(Family.REDIS.id(), RedisWriteCodec.encode((RedisWrite) read("SADD", "s", "m")));
-  private static final Query READ =
-      new Query(Family.REDIS.id(), RedisReadCodec.encode((RedisRead) read("SCARD", "s")));
+  private static final int OLD = FeatureLevel.OLDEST_SERVED;
+  private static final int NEW = FeatureLevel.NEWEST;
+  private static final Command WRITE = Command.of(Family.KV.id(), Bytes.EMPTY);
+  private static final Query READ = new Query(Family.KV.id(), Bytes.EMPTY);
 
   @Test
   void aLevelThatIsNotReadAgainYetIsNoReasonToGiveUp() {
-    assertThat(rules(1, 5).refusal(WRITE)).containsInstanceOf(GroupUnavailableException.class);
-    assertThat(rules(1, 5).refusal(READ)).containsInstanceOf(GroupUnavailableException.class);
+    assertThat(rules(OLD, NEW).refusal(WRITE)).containsInstanceOf(GroupUnavailableException.class);
+    assertThat(rules(OLD, NEW).refusal(READ)).containsInstanceOf(GroupUnavailableException.class);
   }
 
   @Test
   void aLevelThatWasNeverReachedIs() {
-    assertThat(rules(1, 3).refusal(WRITE)).containsInstanceOf(LevelTooLowException.class);
-    assertThat(rules(3, 1).refusal(READ)).containsInstanceOf(LevelTooLowException.class);
+    assertThat(rules(OLD, OLD).refusal(WRITE)).containsInstanceOf(LevelTooLowException.class);
+    assertThat(rules(OLD, OLD).refusal(READ)).containsInstanceOf(LevelTooLowException.class);
   }
 
   @Test
   void aKnownLevelIsEnough() {
-    assertThat(rules(4, 1).refusal(WRITE)).isEmpty();
-    assertThat(rules(4, 1).refusal(READ)).isEmpty();
+    assertThat(rules(NEW, OLD).refusal(WRITE)).isEmpty();
+    assertThat(rules(NEW, OLD).refusal(READ)).isEmpty();
   }
 
   private static LevelRules rules(int level, int expected) {
-    LevelGate gate = new LevelGate("the cluster", GroupMachines.ofAllFamilies());
+    LevelGate gate = new LevelGate("the cluster", List.of(new NewMachine()));
     return new LevelRules(gate, query -> true, () -> level, () -> expected);
   }
 
-  private static RedisCommand read(String... arguments) {
-    return RedisSyntax.read(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
+  private static final class NewMachine implements Machine {
+    @Override
+    public int family() {
+      return Family.KV.id();
+    }
+
+    @Override
+    public int commandLevel(Bytes command) {
+      return NEW;
+    }
+
+    @Override
+    public int queryLevel(Bytes query) {
+      return NEW;
+    }
+
+    @Override
+    public Bytes apply(ApplyContext context, Bytes command) {
+      return command;
+    }
+
+    @Override
+    public Bytes query(QueryContext context, Bytes query) {
+      return query;
+    }
   }
 }

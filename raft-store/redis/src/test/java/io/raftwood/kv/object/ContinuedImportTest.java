@@ -90,10 +90,7 @@ class ContinuedImportTest {
   }
 
   @Test
-  void earlierLevelsHaveNeitherTheRulesNorTheNames() {
-    assertThat(machine.commandLevel(command(RestoreRule.CONTINUE, member("a")))).isEqualTo(level);
-    assertThat(machine.commandLevel(command(RestoreRule.CONTINUE_OVERWRITE, member("a"))))
-        .isEqualTo(level);
+  void earlierLevelsHaveNoNames() {
     redis.call("set", "k", "text");
     assertThat(put(RestoreRule.IMPORT, member("a")).unstored())
         .containsExactly(new Unstored(Unstored.ofKey(0, NAME), false));

@@ -9,7 +9,6 @@ import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.TestFault;
@@ -26,11 +25,6 @@ public final class EvictionMachine implements Machine {
   @Override
   public int family() {
     return Family.EVICTION.id();
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.DATABASE_LIMITS.level();
   }
 
   @Override

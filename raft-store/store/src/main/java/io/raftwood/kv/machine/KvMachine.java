@@ -85,16 +85,6 @@ public final class KvMachine implements TransactionalMachine {
   }
 
   @Override
-  public int commandLevel(Bytes command) {
-    return KvCommandCodec.level(command);
-  }
-
-  @Override
-  public int queryLevel(Bytes query) {
-    return KvQueryCodec.level(query);
-  }
-
-  @Override
   public Bytes query(QueryContext context, Bytes query) {
     if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
       // So few reads are cheaper than a snapshot.

@@ -6,7 +6,6 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.Measurement;
 import io.raftwood.kv.row.Databases;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
@@ -38,11 +37,6 @@ public final class MeasurementMachine implements Machine {
   @Override
   public int family() {
     return Family.MEASUREMENT.id();
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.BYTE_COUNTS.level();
   }
 
   @Override

@@ -28,6 +28,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
@@ -222,13 +223,8 @@ public final class RecordArchive implements Archive {
 
   @Override
   public int level(Bytes bytes) {
-    DatabaseItem whole = DatabaseItem.decode(bytes);
-    Bytes item = whole.item();
-    int level =
-        ElementItem.isOne(item)
-            ? ElementItem.decode(item).level()
-            : RecordItem.decode(item).level();
-    return whole.database() == 0 ? level : Math.max(level, Feature.DATABASES.level());
+    Bytes item = DatabaseItem.decode(bytes).item();
+    return ElementItem.isOne(item) ? ElementItem.decode(item).type().level() : FeatureLevel.FIRST;
   }
 
   @Override

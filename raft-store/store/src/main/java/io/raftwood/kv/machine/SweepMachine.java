@@ -8,7 +8,6 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.SweepRow;
 import io.raftwood.kv.row.SweepRow.Phase;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
@@ -119,11 +118,6 @@ public final class SweepMachine implements Machine {
   }
 
   @Override
-  public int commandLevel(Bytes command) {
-    return Feature.SPLITS.level();
-  }
-
-  @Override
   public Bytes query(QueryContext context, Bytes query) {
     try (StorageSnapshot moment = context.view().moment()) {
       if (query.equals(DatabaseSize.QUERY.payload())) {
@@ -132,12 +126,5 @@ public final class SweepMachine implements Machine {
       return RuleCheck.Page.LAYOUT.encode(
           RuleCheck.LAYOUT.decode(query).run(moment, context.ownership().rule()));
     }
-  }
-
-  @Override
-  public int queryLevel(Bytes query) {
-    return query.equals(DatabaseSize.QUERY.payload()) || RuleCheck.LAYOUT.decode(query).isForTags()
-        ? Feature.PINS.level()
-        : Feature.SPLITS.level();
   }
 }

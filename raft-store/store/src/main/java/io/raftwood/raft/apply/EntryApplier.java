@@ -225,7 +225,6 @@ public final class EntryApplier {
 
   private AppliedEntry applyAll(StorageBatch batch, List<Command> commands, Position start) {
     prefetch(batch, commands);
-    changes.atLevel(level);
     Round round = new Round(batch, start);
     List<Bytes> results = new ArrayList<>(commands.size());
     for (Command command : commands) {
@@ -323,7 +322,7 @@ public final class EntryApplier {
                 ? applyTransaction(command)
                 : applyNew(command);
         TestFault.afterApply(command);
-        changes.join(reported, level);
+        changes.join(reported);
         return result;
       } catch (RuntimeException e) {
         if (Containment.isFault(e)

@@ -1,6 +1,5 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
@@ -69,13 +68,10 @@ public final class LevelGate {
   private int needed(Transaction transaction) {
     IntStream commands = transaction.commands().mapToInt(this::needed);
     IntStream queries = transaction.queries().mapToInt(this::needed);
-    return Math.max(transaction.size().level(), highest(IntStream.concat(commands, queries)));
+    return highest(IntStream.concat(commands, queries));
   }
 
   private int needed(Query query) {
-    if (query.family() == Family.STAMP.id()) {
-      return Feature.KEY_STAMPS.level();
-    }
     if (query.family() == Family.TRANSACTION.id()) {
       return needed(TransactionCodec.decode(query.payload()));
     }

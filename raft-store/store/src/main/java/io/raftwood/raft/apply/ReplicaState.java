@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
@@ -134,9 +133,6 @@ public final class ReplicaState implements AutoCloseable {
   private void publish(Tablet tablet) {
     comingOwnership = applier.ownership();
     view = new View(tablet, applier.position(), applier.level(), applier.ownership());
-    if (Feature.BLOB_FILES.isEnabledAt(applier.level())) {
-      tablet.allowBlobFiles();
-    }
   }
 
   /** The position of the committed state, as queries see it. */

@@ -23,7 +23,7 @@ final class PeerFrame {
     /**
      * A request of {@code kind}, the tag on the wire.
      *
-     * @param header travels in Bolt's header, which builds up to 1.2.0 ignore
+     * @param header travels in Bolt's header
      */
     Request(int kind, Bytes header, Bytes content) {
       this.kind = kind;
@@ -58,9 +58,7 @@ final class PeerFrame {
     }
   }
 
-  /**
-   * How a request ended. Builds up to 1.2.0 know only the first two, and read any other as failed.
-   */
+  /** How a request ended. */
   enum Status {
     DONE,
     FAILED,

@@ -130,7 +130,8 @@ public interface Machine {
 
   /**
    * The lowest {@link FeatureLevel} of a group that may have {@code command} in its log. Asked
-   * before it enters the log, from any thread. {@link FeatureLevel#FIRST} for what cannot be read.
+   * before it enters the log, from any thread. Only a level above {@link
+   * FeatureLevel#OLDEST_SERVED} needs to be told.
    */
   default int commandLevel(Bytes command) {
     return FeatureLevel.FIRST;
@@ -138,7 +139,8 @@ public interface Machine {
 
   /**
    * The lowest {@link FeatureLevel} of a cluster whose nodes all read {@code query}. Asked before
-   * it is sent, from any thread. {@link FeatureLevel#FIRST} for what cannot be read.
+   * it is sent, from any thread. Only a level above {@link FeatureLevel#OLDEST_SERVED} needs to be
+   * told.
    */
   default int queryLevel(Bytes query) {
     return FeatureLevel.FIRST;

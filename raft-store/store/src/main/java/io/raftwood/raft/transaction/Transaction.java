@@ -1,8 +1,6 @@
 package io.raftwood.raft.transaction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import java.util.List;
@@ -43,25 +41,18 @@ public record Transaction(
   /** The size class of a transaction. */
   public enum Size {
     /** A transaction whose result may be stored under an idempotency key. */
-    SMALL(Feature.TRANSACTIONS.level(), PARTS_MAX),
+    SMALL(PARTS_MAX),
     /**
      * A transaction with no idempotency key other than a {@link io.raftwood.raft.RetryKey}. If
      * read-only, it can be sent as a query. It is also undone if it exceeds the read or write
      * budget.
      */
-    LARGE(Feature.LARGE_TRANSACTIONS.level(), LARGE_PARTS_MAX);
+    LARGE(LARGE_PARTS_MAX);
 
-    private final int level;
     private final int partsMax;
 
-    Size(int level, int partsMax) {
-      this.level = level;
+    Size(int partsMax) {
       this.partsMax = partsMax;
-    }
-
-    /** The lowest {@link FeatureLevel} of groups that have such transactions. */
-    public int level() {
-      return level;
     }
 
     /** Most conditions and steps, together. */

@@ -35,7 +35,6 @@ final class BlobPolicy {
   private final long diskBytesMin;
   private final long copyBytesMin;
   private final AtomicLong written = new AtomicLong();
-  private volatile boolean allowed;
   private volatile boolean mayExist;
   private boolean enabled;
   private boolean collecting;
@@ -58,14 +57,6 @@ final class BlobPolicy {
     } catch (RocksDBException e) {
       throw new StorageException("cannot measure the blob files", e);
     }
-  }
-
-  void allow() {
-    allowed = true;
-  }
-
-  boolean isAllowed() {
-    return allowed;
   }
 
   /** Whether there may be blob files; costs no native call. */
@@ -130,7 +121,7 @@ final class BlobPolicy {
    */
   boolean collect(double oldest, Compaction compaction) throws RocksDBException {
     // Without blob files, the copies go into the tables.
-    boolean enable = allowed && diskBytes() - garbageBytes() >= diskBytesMin;
+    boolean enable = diskBytes() - garbageBytes() >= diskBytesMin;
     configure(enable, oldest);
     try {
       return compaction.run();

@@ -202,21 +202,12 @@ final class RocksDbTablet implements Tablet {
     using(
         "flush",
         () -> {
-          // Read first: the commit that allows blob files is on disk before there is one.
-          boolean allowed = blobs.isAllowed();
           rows.write();
           db.flush(shared.flushing());
           shared.shapes().adjust(db);
-          if (allowed) {
-            blobs.adjust();
-          }
+          blobs.adjust();
           return true;
         });
-  }
-
-  @Override
-  public void allowBlobFiles() {
-    blobs.allow();
   }
 
   @Override

@@ -13,7 +13,7 @@ import io.raftwood.fixtures.KvModel;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.BarrierHashes;
@@ -138,7 +138,7 @@ class ReplicaChangesTest {
   }
 
   @Test
-  void changesSayWhetherTheirTransactionGoesOnFromTheLevelThatKnowsIt() {
+  void changesSayWhetherTheirTransactionGoesOn() {
     Bytes entry =
         EntryCodec.encode(
             CLOCK,
@@ -147,16 +147,10 @@ class ReplicaChangesTest {
                 transaction(put(KEY, "2"), put(FIELD, "text")),
                 transaction(put(KEY, "3"), increment()),
                 put(KEY, "4")));
-    Bytes raise =
-        EntryCodec.encode(
-            CLOCK, List.of(new KernelCommand.RaiseLevel(Feature.CHANGE_MARKS.level()).toCommand()));
     try (Replica replica = new Replica(new InMemoryTablets())) {
-      List<Bytes> log = List.of(level(), entry, raise, entry);
+      List<Bytes> log = List.of(level(), entry);
       replica.apply(log, 1, 2);
-      replica.apply(log, 3, 4);
-      assertThat(replica.seen)
-          .extracting(Change::more)
-          .containsExactly(false, false, false, false, false, true, false, false);
+      assertThat(replica.seen).extracting(Change::more).containsExactly(false, true, false, false);
     }
   }
 
@@ -181,7 +175,7 @@ class ReplicaChangesTest {
 
   private static Bytes level() {
     return EntryCodec.encode(
-        CLOCK, List.of(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand()));
+        CLOCK, List.of(new KernelCommand.RaiseLevel(FeatureLevel.NEWEST).toCommand()));
   }
 
   private static Command command(KvSteps steps) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
@@ -60,15 +59,6 @@ class FeatureLevelTest {
     apply(new KernelCommand.RaiseLevel(1).toCommand());
     assertThat(apply(OLD)).isEqualTo(Bytes.of(2));
     assertThat(state.applied().revision()).as("a raise is no change of a record").isEqualTo(3);
-  }
-
-  @Test
-  void blobFilesWaitForLevelSix() {
-    InMemoryTablet tablet = (InMemoryTablet) state.tablet();
-    apply(new KernelCommand.RaiseLevel(5).toCommand());
-    assertThat(tablet.blobFilesAllowed()).isFalse();
-    apply(new KernelCommand.RaiseLevel(6).toCommand());
-    assertThat(tablet.blobFilesAllowed()).isTrue();
   }
 
   @Test
@@ -132,9 +122,9 @@ class FeatureLevelTest {
     assertThat(gate.refusal(OLD, 1)).isEmpty();
     assertThat(gate.refusal(RAISE, 1)).isEmpty();
     assertThat(gate.refusal(NEW, 2)).isEmpty();
-    Transaction reads =
-        new Transaction(List.of(), List.of(new Step(false, 9, Bytes.EMPTY)), List.of());
-    Command transaction = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(reads));
+    Transaction writes =
+        new Transaction(List.of(), List.of(new Step(true, NEW.family(), NEW.payload())), List.of());
+    Command transaction = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(writes));
     for (Command early :
         List.of(NEW, BundleCodec.ofCommands(List.of(OLD, NEW, OLD)), transaction)) {
       Optional<LevelTooLowException> refusal = gate.refusal(early, 1);

@@ -46,20 +46,10 @@ class BlobPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "true, true, 1, 9, true",
-    "false, true, 1, 9, false",
-    "true, false, 1, 9, false",
-    "true, true, 64, 9, false",
-    "true, true, 1, 2, false"
-  })
-  void areWrittenOnlyIfAllowedConfiguredLargeAndBusy(
-      boolean allowed, boolean configured, long cacheMib, int writtenMib, boolean expected)
-      throws IOException {
+  @CsvSource({"true, 1, 9, true", "false, 1, 9, false", "true, 64, 9, false", "true, 1, 2, false"})
+  void areWrittenOnlyIfConfiguredLargeAndBusy(
+      boolean configured, long cacheMib, int writtenMib, boolean expected) throws IOException {
     open(cacheMib * MIB, configured);
-    if (allowed) {
-      tablet.allowBlobFiles();
-    }
     put(0, writtenMib, MIB);
     put(100, 1, MIB);
     assertThat(blobFiles(directory.resolve("store/g@0")).isEmpty()).isNotEqualTo(expected);
@@ -100,7 +90,6 @@ class BlobPolicyTest {
   @Test
   void twoFlushesInARowDoNotTurnThemOff() throws IOException {
     open(MIB, true);
-    tablet.allowBlobFiles();
     put(0, 17, MIB);
     tablet.flush();
     put(100, 1, MIB);
@@ -144,7 +133,6 @@ class BlobPolicyTest {
         new RocksDbTabletStore(
             directory.resolve("store"), new RocksDbSettings(MIB, 64 * MIB, 64 << 10, 2, true));
     tablet = store.open("g");
-    tablet.allowBlobFiles();
     put(0, 9, MIB);
     delete(0, 9);
     put(1000, 8, MIB);
@@ -225,7 +213,6 @@ class BlobPolicyTest {
   /** Rows 0 to 8 are in one blob file. */
   private void openWithBlobs() {
     open(MIB, true);
-    tablet.allowBlobFiles();
     put(0, 9, MIB);
     tablet.freeUseless();
     put(0, 9, MIB);

@@ -44,7 +44,6 @@ class CacheMissTest {
     var settings = new RocksDbSettings(MIB, 64 * MIB, 16 * MIB, 2, true);
     store = new RocksDbTabletStore(directory, settings, disk);
     tablet = store.open("g");
-    tablet.allowBlobFiles();
     for (int rows : List.of(KEYS, KEYS / 4, KEYS / 4)) {
       StorageBatch batch = tablet.newBatch();
       for (int i = 0; i < rows; i++) {

@@ -115,11 +115,8 @@ class DeletedSpaceTest {
     close();
     store =
         new RocksDbTabletStore(
-            directory.resolve("store"), new RocksDbSettings(MIB, 64 * MIB, 16 * MIB, 2));
+            directory.resolve("store"), new RocksDbSettings(MIB, 64 * MIB, 16 * MIB, 2, inBlobs));
     tablet = store.open("g");
-    if (inBlobs) {
-      tablet.allowBlobFiles();
-    }
     for (int first : new int[] {0, 1000}) {
       put(first, 1000, 10_000);
       tablet.flush();
