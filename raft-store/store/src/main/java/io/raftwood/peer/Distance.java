@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * The network's round-trip time to one peer: the shortest of the recent requests, since load and
  * disks delay only some of them. Thread-safe.
  */
-public final class Distance {
+final class Distance {
   /** A node reports twice a second, and so has 30 samples in each period. */
   static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -19,7 +19,7 @@ public final class Distance {
   private volatile long nanos;
 
   /** A request that was sent at {@code sentNanos} has got its reply at {@code nowNanos}. */
-  public synchronized void sample(long sentNanos, long nowNanos) {
+  synchronized void sample(long sentNanos, long nowNanos) {
     sampledNanos = nowNanos;
     long took = nowNanos - sentNanos;
     if (leastOfPeriod == Long.MAX_VALUE || nowNanos - periodBeganNanos >= PERIOD_NANOS) {
@@ -33,7 +33,12 @@ public final class Distance {
   }
 
   /** The minimum of this period and the one before; 0 without a recent sample. */
-  public long nanos(long nowNanos) {
+  long nanos(long nowNanos) {
     return nowNanos - sampledNanos < SILENCE_NANOS ? nanos : 0;
+  }
+
+  /** Whether no sample is of this period or the one before. */
+  boolean isOutdated(long nowNanos) {
+    return nowNanos - sampledNanos >= 2 * PERIOD_NANOS;
   }
 }

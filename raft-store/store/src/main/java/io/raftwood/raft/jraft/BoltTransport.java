@@ -6,7 +6,7 @@ import com.alipay.remoting.rpc.exception.InvokeTimeoutException;
 import io.netty.util.concurrent.BlockingOperationException;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.peer.Distance;
+import io.raftwood.peer.Distances;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -46,7 +46,7 @@ public final class BoltTransport implements PeerTransport {
   private final ExecutorService dialer =
       Daemons.pool("peer-dial", DIAL_THREADS, new ArrayBlockingQueue<>(DIAL_QUEUE));
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
-  private final Map<NodeAddress, Distance> distances = new ConcurrentHashMap<>();
+  private final Distances distances = new Distances();
 
   /** Calls to {@code self} are served by {@code services} without the network. */
   public BoltTransport(NodeAddress self, PeerServices services, Optional<PeerTls> tls) {
@@ -80,8 +80,7 @@ public final class BoltTransport implements PeerTransport {
 
   @Override
   public long distanceNanos(NodeAddress address) {
-    Distance known = distances.get(address);
-    return known == null ? 0 : known.nanos(System.nanoTime());
+    return distances.nanos(address, System.nanoTime());
   }
 
   /** As {@link #call}, but over the network even to this node itself. */
@@ -157,7 +156,9 @@ public final class BoltTransport implements PeerTransport {
         refused.remove(address);
         return true;
       } catch (RemotingException e) {
-        refused.put(address, System.nanoTime());
+        long now = System.nanoTime();
+        refused.values().removeIf(at -> now - at >= REDIAL_NANOS);
+        refused.put(address, now);
         fail(e.getMessage(), false);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -194,9 +195,7 @@ public final class BoltTransport implements PeerTransport {
       } else if (response.failed()) {
         failedThere(response.status(), Bytes.wrap(response.content()).toUtf8());
       } else {
-        distances
-            .computeIfAbsent(address, any -> new Distance())
-            .sample(begunNanos, System.nanoTime());
+        distances.sample(address, begunNanos, System.nanoTime());
         reply.complete(Bytes.wrap(response.content()));
       }
     }
