@@ -1,10 +1,12 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.storage.DiskReads;
 import java.util.concurrent.CompletableFuture;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,20 +16,31 @@ public final class EmbeddedNode implements NodeExits {
 
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
   private final ServerNode node;
+  private final CompletableFuture<JoinOutcome> joined;
   private boolean closed;
 
   /** Opens the ports and begins to join the cluster. */
   public EmbeddedNode(LoadedConfig config) {
     node = new ServerNode(config, this);
-    node.start()
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure != null) {
-                fault("the node cannot start", failure);
-              } else if (outcome instanceof JoinOutcome.Refused why) {
-                refused(why);
-              }
-            });
+    joined =
+        node.start()
+            .whenComplete(
+                (outcome, failure) -> {
+                  if (failure != null) {
+                    fault("the node cannot start", failure);
+                  } else if (outcome instanceof JoinOutcome.Refused why) {
+                    refused(why);
+                  }
+                });
+  }
+
+  /** Returns once the node is a member, with its replicas started, or was refused. */
+  void awaitJoined() {
+    joined.join();
+  }
+
+  PrometheusRegistry registry() {
+    return FieldSupport.extraction().fieldValue("node.registry", PrometheusRegistry.class, node);
   }
 
   public DiskReads disk() {

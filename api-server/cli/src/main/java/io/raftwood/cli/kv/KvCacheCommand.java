@@ -116,7 +116,10 @@ final class KvCacheCommand extends RecordCommands {
   @Command(
       name = "expire",
       mixinStandardHelpOptions = true,
-      description = "Sets the time to live of KEY, or of the whole hash of that name.")
+      description = {
+        "Sets the time to live of KEY, or of the whole hash of that name.",
+        "Exit code 7 if it does not exist."
+      })
   int expire(
       @Mixin WriteOptions options,
       @Parameters(paramLabel = KEY) String key,
@@ -129,7 +132,10 @@ final class KvCacheCommand extends RecordCommands {
   @Command(
       name = "persist",
       mixinStandardHelpOptions = true,
-      description = "Removes the time to live of KEY, or of the whole hash of that name.")
+      description = {
+        "Removes the time to live of KEY, or of the whole hash of that name.",
+        "Exit codes: 7 if it does not exist, 1 if it has no time to live."
+      })
   int persist(@Mixin WriteOptions options, @Parameters(paramLabel = KEY) String key) {
     return request(options, "/cache/persist", key).printOk();
   }

@@ -7,11 +7,25 @@ import picocli.CommandLine.Help;
 final class HelpScreens {
   private static final int WIDTH = 80;
 
+  private static final String HEAD =
+      """
+      # Commands and options
+
+      `./raftwood man --screens` writes this page. Do not edit it by hand.
+
+      What `--help` prints for each command. [Command line](../operations/cli.md) has
+      examples, output formats and exit codes.
+
+      """;
+
   private final StringBuilder page = new StringBuilder();
 
   HelpScreens(CommandLine root) {
-    page.append("# Commands: what `--help` prints\n\n")
-        .append("Written by `raftwood man --screens` when a release is built.\n");
+    page.append(HEAD);
+    for (CommandLine child : ManPage.children(root)) {
+      String anchor = child.getCommandSpec().qualifiedName("-");
+      page.append("* [").append(child.getCommandName()).append("](#").append(anchor).append(")\n");
+    }
     add(root);
   }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code raftwood man}: the manual pages and help screens of all commands, for packages. */
+/** {@code raftwood man}: the manual pages and help screens of all commands. */
 @Command(
     name = "man",
     mixinStandardHelpOptions = true,

@@ -21,7 +21,7 @@ public final class SyncMetrics {
         status,
         registry,
         "raftwood_sync_delivered_entries_total",
-        "How many of those entries the node has applied since.",
+        "Log entries that the node was owed, and has applied since.",
         Count::delivered);
   }
 

@@ -42,8 +42,9 @@ public final class CacheMetrics {
   }
 
   public void register(PrometheusRegistry registry) {
-    figure(registry, "bytes", "Bytes counted against the budget.", CacheResult.Stats::bytes);
-    figure(registry, "budget_bytes", "The byte budget.", CacheResult.Stats::budget);
+    figure(
+        registry, "bytes", "Bytes counted against the cache's budget.", CacheResult.Stats::bytes);
+    figure(registry, "budget_bytes", "The budget of hustdb's cache.", CacheResult.Stats::budget);
     figure(registry, "records", "Keys and fields of hashes.", CacheResult.Stats::records);
     figure(registry, "evicted", "Records evicted in this epoch.", CacheResult.Stats::evicted);
     figure(

@@ -17,7 +17,9 @@ public record ReadPoolMetrics(DiskReads disk) {
         .register(registry);
     CounterWithCallback.builder()
         .name("raftwood_storage_cold_reads_total")
-        .help("Tasks that missed the caches and were handed to the read pool, by lane.")
+        .help(
+            "Tasks that missed the caches and were handed to the read pool, by lane: short"
+                + " queries, long ones, and apply's reads ahead.")
         .labelNames("lane")
         .callback(out -> byLane((lane, usage) -> out.call((double) usage.total(), lane)))
         .register(registry);

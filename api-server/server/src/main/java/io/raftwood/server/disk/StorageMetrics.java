@@ -16,7 +16,9 @@ public record StorageMetrics(DiskReads disk) {
   public void register(PrometheusRegistry registry) {
     CounterWithCallback.builder()
         .name("raftwood_storage_cache_lookups_total")
-        .help("Lookups in the caches above the disk, by cache and result.")
+        .help(
+            "Lookups in the caches above the disk; the result is hit or miss. For block,"
+                + " one row takes several: filters, an index and data.")
         .labelNames("cache", "result")
         .callback(
             out -> {
@@ -38,7 +40,9 @@ public record StorageMetrics(DiskReads disk) {
         () ->
             HistogramSnapshot.builder()
                 .name("raftwood_storage_disk_read_seconds")
-                .help("Time to read a block or blob from a file, without those of compactions.")
+                .help(
+                    "Time that queries and apply take to read a block or blob from a file, also"
+                        + " if the page cache has it.")
                 .dataPoint(DurationMetrics.point(Labels.EMPTY, times))
                 .build();
     registry.register(histogram);

@@ -65,8 +65,11 @@ public final class KeyspaceMetrics implements MultiCollector {
 
   @Override
   public List<MetricFamilyDescriptor> getMetricFamilyDescriptors() {
-    return List.of(
-        MetricFamilyDescriptor.gauge(KEYS).build(), MetricFamilyDescriptor.gauge(LAG).build());
+    return List.of(describe(KEYS), describe(LAG));
+  }
+
+  private static MetricFamilyDescriptor describe(String name) {
+    return MetricFamilyDescriptor.gauge(name).labelNames("group", "database").build();
   }
 
   @Override
@@ -74,11 +77,13 @@ public final class KeyspaceMetrics implements MultiCollector {
     var keys =
         GaugeSnapshot.builder()
             .name(KEYS)
-            .help("Keys, including expired ones until they are purged.");
+            .help("Keys in this replica, including expired ones until they are purged.");
     var lag =
         GaugeSnapshot.builder()
             .name(LAG)
-            .help("For how long the oldest expired key, record or field has awaited its purge.");
+            .help(
+                "For how long the oldest expired key, record or field has awaited its purge."
+                    + " Database 0 includes hustdb's tables.");
     for (Map.Entry<String, StorageView> group : groups.get().entrySet()) {
       for (Sample sample : samples(group.getKey(), group.getValue())) {
         var point =

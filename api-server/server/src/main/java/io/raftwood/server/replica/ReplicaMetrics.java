@@ -70,12 +70,12 @@ public final class ReplicaMetrics {
     gauge(
         registry,
         "snapshot_copy_done_bytes",
-        "Of the snapshot being copied; 0 if none.",
+        "Bytes received of the snapshot being copied; 0 if none.",
         g -> copy(g).doneBytes());
     gauge(
         registry,
         "snapshot_copy_left_bytes",
-        "Of the snapshot being copied; 0 if none.",
+        "Bytes still to come of the snapshot being copied; 0 if none.",
         g -> copy(g).leftBytes());
     gauge(
         registry,

@@ -18,7 +18,7 @@ public record PubSubMetrics(PubSub pubSub) {
         .register(registry);
     GaugeWithCallback.builder()
         .name("raftwood_redis_topics")
-        .help("Different channels, patterns and shard channels that they have subscribed to.")
+        .help("Different channels, patterns and shard channels that have subscribers.")
         .labelNames("kind")
         .callback(
             callback ->

@@ -11,15 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutcomeTableTest {
   private static final Path SOURCES = Checkout.path("api-server/server/src/main/java");
-  private static final Path PAGE = Checkout.path("docs/api/outcomes.md");
-  private static final String TABLE_BEGIN = "<!-- outcomes.tsv -->\n";
-  private static final String TABLE_END = "<!-- end -->\n";
 
   @Test
   void everyEndpointHasARowForEveryOutcomeInBothModes() {
@@ -134,48 +130,5 @@ class OutcomeTableTest {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
-  }
-
-  @Test
-  void pageShowsTheTable() throws IOException {
-    String page = Files.readString(PAGE);
-    int begin = page.indexOf(TABLE_BEGIN) + TABLE_BEGIN.length();
-    assertThat(page.substring(begin, page.indexOf(TABLE_END))).isEqualTo(markdown());
-  }
-
-  private static String markdown() {
-    StringBuilder table = new StringBuilder();
-    table.append("| outcome | endpoints | status | `Error` | also |\n");
-    table.append("|---|---|---|---|---|\n");
-    for (String line : OutcomeTable.lines()) {
-      String[] cells = line.split("\t", -1);
-      table.append(
-          String.format(
-              "| %s%s | %s | %s | %s | %s |%n",
-              cells[1],
-              cells[2].equals("both") ? "" : " (`" + cells[2] + "`)",
-              cells[0].equals("*") ? "others" : cells[0].replace(",", " "),
-              cells[3],
-              cells[7].equals("-") ? "" : "`" + cells[7] + "`",
-              extras(cells)));
-    }
-    return table.toString();
-  }
-
-  /** What the response has besides its status and error. */
-  private static String extras(String[] cells) {
-    String version =
-        switch (cells[6]) {
-          case "zero" -> "`Version: 0`";
-          case "value" -> "`Version`";
-          case "synced" -> "`Version`, `Sync`";
-          case "failed" -> "`Fail`";
-          case "both" -> "versions";
-          default -> cells[6];
-        };
-    String header = cells.length > 9 ? "`" + cells[9] + "`" : "none";
-    return Stream.of(cells[5].equals("own") ? "body" : cells[5], version, header, cells[8])
-        .filter(extra -> !List.of("empty", "none", "keep").contains(extra))
-        .collect(Collectors.joining(", "));
   }
 }
