@@ -135,7 +135,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
     snapshots = startSnapshots(runtime, settings);
-    PurgePacer pacer = new PurgePacer(proposals, state::level, state::purgeable, alarm);
+    PurgePacer pacer = new PurgePacer(proposals, state::purgeable, alarm);
     housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));

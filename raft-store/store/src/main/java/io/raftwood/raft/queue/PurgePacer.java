@@ -1,11 +1,9 @@
 package io.raftwood.raft.queue;
 
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
@@ -17,11 +15,9 @@ import java.util.function.ToIntFunction;
  *
  * <p>For one backlog at a time.
  *
- * @param level the group's feature level
  * @param written counts the items written that a purge may have to remove
  */
-public record PurgePacer(
-    ProposalQueue queue, IntSupplier level, LongSupplier written, BatchDelay.Alarm alarm) {
+public record PurgePacer(ProposalQueue queue, LongSupplier written, BatchDelay.Alarm alarm) {
   /** With 1, a backlog would only stop growing. */
   private static final int PURGED_PER_WRITTEN = 2;
 
@@ -41,7 +37,7 @@ public record PurgePacer(
     return log.apply(command)
         .thenCompose(
             first ->
-                Feature.PACED_PURGES.isEnabledAt(level.getAsInt()) && purged.applyAsInt(first) > 0
+                purged.applyAsInt(first) > 0
                     ? new Backlog(command, log, purged).drain()
                     : CompletableFuture.completedFuture(first));
   }

@@ -3,7 +3,6 @@ package io.raftwood.raft.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.ApplyProgress;
@@ -33,7 +32,6 @@ class PurgePacerTest {
   private long backlog = 200_000;
   private int applied;
   private int purges;
-  private int level = FeatureLevel.NEWEST;
   private final Queue<Runnable> alarms = new ArrayDeque<>();
   private final RecordingSink sink = new RecordingSink();
   private final CommandCosts costs =
@@ -93,12 +91,12 @@ class PurgePacerTest {
 
   @Test
   void aPurgeWhoseResultTellsNoBacklogIsNotRepeated() {
-    level = 7;
+    backlog = PER_PURGE;
     assertThat(purgesUntil(drain())).isOne();
   }
 
   private CompletableFuture<Committed> drain() {
-    return new PurgePacer(queue, () -> level, () -> written, (nanos, task) -> alarms.add(task))
+    return new PurgePacer(queue, () -> written, (nanos, task) -> alarms.add(task))
         .propose(PURGE, this::submit, done -> backlog > 0 ? PER_PURGE : 0);
   }
 
