@@ -75,7 +75,7 @@ class AdminSchemasTest {
   @ParameterizedTest
   @ValueSource(strings = {"health", "admin/status", "admin/nodes", "admin/groups", "admin/growth"})
   void theResponsesOfADegradedClusterMatchTheSchemas(String path) throws Exception {
-    String recorded = "/io/raftwood/cli/admin/former/428c4672/" + path.replace("admin/", "");
+    String recorded = "/io/raftwood/cli/admin/former/f0170776/" + path;
     try (var body = getClass().getResourceAsStream(recorded + ".json")) {
       api.check(path, JSON.parse(body.readAllBytes()), api.response("/" + path));
     }
