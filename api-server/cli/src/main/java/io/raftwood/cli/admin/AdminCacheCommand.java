@@ -4,13 +4,11 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
-import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.Pause;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,16 +105,9 @@ final class AdminCacheCommand implements Callable<Integer> {
     return show(status, asked);
   }
 
-  /** Checks that all nodes can give up their votes, and returns what has them do it. */
+  /** Returns what has all nodes give up their votes. */
   private Runnable emptying(AdminOptions asked, long epoch) {
     NodeFanOut nodes = new NodeFanOut(asked);
-    nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
-    if (nodes.metUnknownPath() || !nodes.areAll() && hasOlderNode(asked.client())) {
-      // The older node would keep its vote, and the others would give up theirs for nothing.
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "a node runs an older version: upgrade it first; the cache was not reset");
-    }
     PrintWriter err = spec.commandLine().getErr();
     return () -> nodes.ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
   }
@@ -130,14 +121,6 @@ final class AdminCacheCommand implements Callable<Integer> {
             + PlacementClient.parameter("lost", String.join(",", lost));
     calls.get("/admin/plan/" + change);
     return () -> calls.post("/admin/" + change, Bytes.EMPTY);
-  }
-
-  /** Whether a node from before 1.1 is up, perhaps out of this command's reach. */
-  private static boolean hasOlderNode(ApiClient calls) {
-    return ClusterStatus.parse(calls.statuses().get(0).text()).cluster().nodes().stream()
-        .filter(node -> ClusterStatus.state(node).equals("up"))
-        .flatMap(node -> node.vitals().stream())
-        .anyMatch(vitals -> vitals.version().matches("(0|1[.]0)[.].*"));
   }
 
   private static JSONObject status(ApiClient calls) {

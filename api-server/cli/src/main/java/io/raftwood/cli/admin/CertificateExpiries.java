@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The expiry dates of the nodes' certificates. A node that runs an older release, or has just
- * started, has not reported its date to the others, so it is queried directly.
+ * The expiry dates of the nodes' certificates. A node that has just started has not reported its
+ * date to the others, so it is queried directly.
  */
 final class CertificateExpiries {
   private static final int DATE_LENGTH = "2027-01-31".length();
@@ -50,9 +50,7 @@ final class CertificateExpiries {
 
   private static void take(ClusterStatus status, Map<String, String> ends) {
     for (StatusResponse.Node node : status.cluster().nodes()) {
-      // Older nodes report the expiry of no certificate but their own.
       node.certificateExpires()
-          .or(node::certificateEnds)
           .filter(time -> time.length() >= DATE_LENGTH)
           .ifPresent(time -> ends.put(node.identity().name(), time.substring(0, DATE_LENGTH)));
     }

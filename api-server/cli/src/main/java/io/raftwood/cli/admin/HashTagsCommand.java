@@ -64,7 +64,7 @@ final class HashTagsCommand implements Callable<Integer> {
       JSONObject guard = JSON.parseObject(calls.get(GuardCommand.PATH));
       return Optional.ofNullable(guard.getString("hashTagsWarning"));
     } catch (CommandFailedException e) {
-      // There is no guard to ask below feature level 7, and the change is made in any case.
+      // The change is made in any case.
       return Optional.empty();
     }
   }

@@ -22,14 +22,12 @@ import java.util.Set;
 /** A request to every node, or to one, for node-local state. Not thread-safe. */
 final class NodeFanOut {
   private static final int OK = 200;
-  private static final int NOT_FOUND = 404;
 
   private final AdminOptions options;
   private final Identity identity;
   private final NodeClient client;
   private boolean complete = true;
   private boolean everybody;
-  private boolean unknownPath;
 
   /** The endpoints in {@code options} serve only to discover the nodes. */
   NodeFanOut(AdminOptions options) {
@@ -71,19 +69,13 @@ final class NodeFanOut {
     return responses;
   }
 
-  private void sort(
+  private static void sort(
       String name, ApiResponse response, Map<String, JSONObject> responses, List<String> failures) {
     if (response.status() == OK) {
       responses.put(name, JSON.parseObject(response.text()));
     } else {
-      unknownPath |= response.status() == NOT_FOUND;
       failures.add(name + ": HTTP " + response.status() + " " + response.error());
     }
-  }
-
-  /** Whether a node did not know a path, as an older version would not. */
-  boolean metUnknownPath() {
-    return unknownPath;
   }
 
   /** 0 if every queried node responded successfully. */

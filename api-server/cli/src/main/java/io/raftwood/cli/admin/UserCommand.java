@@ -15,7 +15,6 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
-import io.raftwood.level.Feature;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -87,7 +86,7 @@ public final class UserCommand extends CommandGroup {
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
     ApiClient calls = options.client();
-    String limits = scope.parameters(calls);
+    String limits = scope.parameters();
     String roles = wanted.roles.orElseGet(() -> usualRoles(calls));
     put(calls, name, "new&roles=" + roles + limits, newPassword(password));
     out().println("added " + name + ": " + roles + scope.shown());
@@ -107,11 +106,7 @@ public final class UserCommand extends CommandGroup {
           boolean keepOld,
       @Mixin NewPasswordOptions password,
       @Mixin AdminOptions options) {
-    ApiClient calls = options.client();
-    if (keepOld) {
-      UserScope.requireLevel(calls, Feature.USER_CHANGES, "--keep-old");
-    }
-    put(calls, name, keepOld ? "rotate" : "password", newPassword(password));
+    put(options.client(), name, keepOld ? "rotate" : "password", newPassword(password));
     out().println("changed " + name + (keepOld ? "; the old password still works" : ""));
     return ExitCode.OK;
   }
@@ -124,10 +119,7 @@ public final class UserCommand extends CommandGroup {
         "Its connections are closed. 'user list' shows whether it is still in use."
       })
   int dropOldPassword(@Parameters(paramLabel = "NAME") String name, @Mixin AdminOptions options) {
-    String target = "/admin/users/drop-old-password?name=" + checked(name);
-    ApiClient calls = options.client();
-    UserScope.requireLevel(calls, Feature.USER_CHANGES, "drop-old-password");
-    calls.post(target, Bytes.EMPTY);
+    options.client().post("/admin/users/drop-old-password?name=" + checked(name), Bytes.EMPTY);
     out().println(name + " has no old password now");
     return ExitCode.OK;
   }
@@ -153,13 +145,12 @@ public final class UserCommand extends CommandGroup {
         && !Arrays.stream(roles.get().split(",", -1)).map(Role::of).allMatch(Optional::isPresent)) {
       throw CommandFailedException.usage("--role takes any of " + ALL_ROLES);
     }
-    ApiClient calls = options.client();
-    String query = "name=" + checked(name) + scope.parameters(calls);
-    if (roles.isPresent()) {
-      UserScope.requireLevel(calls, Feature.USER_CHANGES, "--role");
-      query += "&roles=" + roles.get();
-    }
-    calls.post("/admin/users/confine?" + query, Bytes.EMPTY);
+    String query =
+        "name="
+            + checked(name)
+            + scope.parameters()
+            + roles.map(text -> "&roles=" + text).orElse("");
+    options.client().post("/admin/users/confine?" + query, Bytes.EMPTY);
     out().println("changed " + name + ":" + shown.substring(1));
     return ExitCode.OK;
   }
@@ -237,7 +228,7 @@ public final class UserCommand extends CommandGroup {
       @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
       @Mixin AdminOptions options) {
     ApiClient calls = options.client();
-    String limits = scope.parameters(calls);
+    String limits = scope.parameters();
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
       for (var next = users.next(); next.isPresent(); next = users.next()) {
         String name = next.get().name();

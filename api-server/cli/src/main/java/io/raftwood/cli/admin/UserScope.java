@@ -1,14 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
-import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.Feature;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -37,7 +33,7 @@ final class UserScope {
   }
 
   /** The given options as query parameters, each after an ampersand. */
-  String parameters(ApiClient calls) {
+  String parameters() {
     if (databases.isPresent() && DatabaseSet.parse(databases.get()).isEmpty()) {
       throw CommandFailedException.usage(
           "--databases: '" + databases.get() + "' is neither 'all' nor a list of numbers 0..15");
@@ -45,22 +41,9 @@ final class UserScope {
     if (channels.isPresent() && ChannelSet.parse(channels.get()).isEmpty()) {
       throw CommandFailedException.usage("--channels takes " + ChannelSet.RULE);
     }
-    databases.ifPresent(given -> requireLevel(calls, Feature.CONFINED_USERS, "--databases"));
-    channels.ifPresent(given -> requireLevel(calls, Feature.USER_CHANGES, "--channels"));
     return databases.map(text -> "&databases=" + text).orElse("")
         + channels
             .map(text -> "&channels=" + PercentEncoder.URL.encode(Bytes.utf8(text)))
             .orElse("");
-  }
-
-  /** An older node would ignore a parameter that it does not know, and grant too much. */
-  static void requireLevel(ApiClient calls, Feature feature, String what) {
-    int level = JSON.parseObject(calls.get("/admin/level")).getIntValue("level");
-    if (!feature.isEnabledAt(level)) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "%s needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-              .formatted(what, feature.level(), level));
-    }
   }
 }

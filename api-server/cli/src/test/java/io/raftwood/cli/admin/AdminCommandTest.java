@@ -169,35 +169,13 @@ class AdminCommandTest {
   }
 
   @Test
-  void tagsAreTurnedOffThoughTheNodeHasNoGuard() {
+  void tagsAreTurnedOffThoughTheGuardCannotBeRead() {
     respond("/admin/hash-tags/off", "POST", 200, "{}");
 
     CliRun run = CliRun.of("admin", "hash-tags", "off", "-e", endpoint);
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.err()).isEmpty();
-  }
-
-  @Test
-  void anOlderNodeOutOfReachPreventsACacheResetOnlyWhileItIsUp() throws IOException {
-    assertThat(resetBeside("1.0.0", "up")).contains("a node runs an older version");
-    assertThat(resetBeside("1.0.0", "down")).contains("not confirmed");
-    assertThat(resetBeside("1.1.0", "up")).contains("not confirmed");
-  }
-
-  private String resetBeside(String version, String state) throws IOException {
-    String nodes =
-        """
-        [{"name": "n1", "http": "%s"},
-         {"name": "n2", "http": "127.0.0.1:%d", "version": "%s", "state": "%s"}]
-        """
-            .formatted(endpoint, unusedPort(), version, state);
-    respond("/admin/cache", "GET", 200, "{\"epoch\":1}");
-    respond("/admin/nodes", "GET", 200, nodes);
-    respond("/admin/status", "GET", 200, "{\"cluster\":{\"nodes\":" + nodes + "}}");
-    CliRun run = CliRun.of("admin", "cache", "reset", "-e", endpoint);
-    List.of("/admin/cache", "/admin/nodes", "/admin/status").forEach(server::removeContext);
-    return run.err();
   }
 
   private CliRun check(String body) {

@@ -12,7 +12,7 @@ class CertificateExpiriesTest {
     String status =
         """
         {"cluster":{"nodes":[
-          {"name":"n1","certificateEnds":"2028-01-31T10:00:00Z"},
+          {"name":"n1","certificateExpires":"2028-01-31T10:00:00Z"},
           {"name":"n2","certificateExpires":"2029-02-28T10:00:00Z","state":"down"}]}}
         """;
     assertThat(CertificateExpiries.of(ClusterStatus.parse(status), new AdminOptions()))

@@ -3,7 +3,6 @@ package io.raftwood.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cli.CliRun;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,9 +74,6 @@ class UserCommandTest {
   void aUserKeepsItsDatabasesUntilOthersAreNamed() throws IOException {
     user("secret", "add", "alice");
     Path own = file("own", "secret");
-    assertThat(user("p", "add", "shop", "--databases", "1,2", "--user", "alice", own).err())
-        .contains("--databases needs feature level 7");
-    node.hasLevel(FeatureLevel.NEWEST);
     assertThat(user("p", "add", "shop", "--databases", "1,2", "--user", "alice", own).out())
         .isEqualTo("added shop: read,write; databases 1,2\n");
     user("q", "passwd", "shop", "--user", "alice", own);
@@ -97,9 +93,6 @@ class UserCommandTest {
   @Test
   void aUserKeepsItsChannelsUntilOthersAreNamed() throws IOException {
     user("secret", "add", "alice");
-    node.hasLevel(7);
-    assertThat(asAlice("p", "add shop --channels a").err()).contains("needs feature level 8");
-    node.hasLevel(FeatureLevel.NEWEST);
     asAlice("p", "add shop --channels io#/#*,a&b+%");
     asAlice("q", "passwd shop");
     assertThat(asAlice("", "confine shop --role read --databases 1").out())
@@ -117,9 +110,6 @@ class UserCommandTest {
   void anOldPasswordWorksUntilItIsDropped() throws IOException {
     user("secret", "add", "alice");
     asAlice("a", "add bob");
-    node.hasLevel(7);
-    assertThat(asAlice("b", "passwd bob --keep-old").err()).contains("needs feature level 8");
-    node.hasLevel(FeatureLevel.NEWEST);
     asAlice("b", "passwd bob --keep-old");
     assertThat(asAlice("b", "passwd bob --keep-old").exitCode()).as("repeated").isZero();
     assertThat(asAlice("c", "passwd bob --keep-old").err()).contains("drop-old-password");

@@ -140,8 +140,6 @@ class BackupEndpointsTest {
       refused(400, "malformed-parameter:pins", RESTORE + "&pins=" + pins, NOTHING);
     }
     refused(400, "malformed-parameter:hash-tags", RESTORE + "&hash-tags=on", NOTHING);
-    refused(
-        503, "level-too-low:hash tags need feature level 6", RESTORE + "&hash-tags=true", NOTHING);
     refused(400, "missing-parameter:group", "/admin/backup/begin", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=9", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=1", new byte[] {77});

@@ -139,8 +139,6 @@ class ConfinedUserTest {
   @Test
   void noMistakeInTheAdminApiGrantsAllDatabases() throws Exception {
     String put = "/admin/users/put?name=shop&rule=any&roles=read";
-    assertThat(post("root", put + "&databases=1", "p")).startsWith("level-too-low");
-    server.http.hasLevel(FeatureLevel.NEWEST);
     for (String value : new String[] {"", "=", "=16", "=1,", "=-1", "=all&databases=1"}) {
       assertThat(post("root", put + "&databases" + value, "p"))
           .isEqualTo("malformed-parameter:databases");
@@ -217,9 +215,6 @@ class ConfinedUserTest {
   @Test
   void noMistakeInTheAdminApiGrantsAllChannels() throws Exception {
     String put = "/admin/users/put?name=shop&rule=any&roles=read";
-    server.http.hasLevel(7);
-    assertThat(post("root", put + "&channels=a", "p")).startsWith("level-too-low");
-    server.http.hasLevel(FeatureLevel.NEWEST);
     for (String value :
         List.of("", "=", "=a,", "=a,%20b", "=%ff", "=" + "a".repeat(513), "=all&channels=a")) {
       assertThat(post("root", put + "&channels" + value, "p"))

@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 /**
  * The background jobs of one admin operation whose duration grows with the data. A request with the
  * parameter {@code job} starts a job of that name or polls it, and gets the result or, after a
- * moment, with the progress. The client names the job, so that it can repeat any request, and so
- * that a node that does not know the parameter just sends the result. Thread-safe.
+ * moment, with the progress. The client names the job, so that it can repeat any request.
+ * Thread-safe.
  */
 final class AdminJobs {
   static final int RUNNING_MAX = 4;

@@ -8,7 +8,6 @@ import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Slot;
 import io.raftwood.server.client.Outcome;
@@ -43,20 +42,10 @@ public record DatabasesHandler(ClusterAdmin admin) {
         method,
         "admin/databases" + path,
         OutcomeGroup.ADMIN,
-        call -> {
-          requireLevel(admin);
-          call.respondWhen(
-              GrowthHandler.orRefusal(request.apply(call), Outcome.CHANGE_REFUSED), reply -> reply);
-        });
-  }
-
-  static void requireLevel(ClusterAdmin admin) {
-    if (!Feature.PINS.isEnabledAt(admin.levels().level())) {
-      throw new RequestRefusedException(
-          Outcome.LEVEL_TOO_LOW,
-          "pins need feature level %d; 'raftwood admin level' says what is missing"
-              .formatted(Feature.PINS.level()));
-    }
+        call ->
+            call.respondWhen(
+                GrowthHandler.orRefusal(request.apply(call), Outcome.CHANGE_REFUSED),
+                reply -> reply));
   }
 
   private CompletableFuture<Reply> limit(ApiExchange call) {

@@ -6,7 +6,6 @@ import io.raftwood.cluster.HealingPolicy;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.PlacementCommand;
-import io.raftwood.level.Feature;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -62,16 +61,10 @@ public record HealingHandler(ClusterAdmin admin) {
   }
 
   private void propose(ApiExchange call, ClusterCommand command) {
-    if (Feature.HEALING.isEnabledAt(admin.levels().level())) {
-      call.respondWhen(
-          admin.propose(command, call.deadline()),
-          result ->
-              result instanceof ClusterResult.Accepted ? status() : Reply.of(Outcome.NOT_READY));
-    } else {
-      call.respond(
-          Reply.of(
-              Outcome.CHANGE_REFUSED, "healing needs feature level " + Feature.HEALING.level()));
-    }
+    call.respondWhen(
+        admin.propose(command, call.deadline()),
+        result ->
+            result instanceof ClusterResult.Accepted ? status() : Reply.of(Outcome.NOT_READY));
   }
 
   private Reply status() {

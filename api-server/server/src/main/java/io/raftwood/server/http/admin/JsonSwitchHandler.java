@@ -3,7 +3,6 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.SwitchCommand;
-import io.raftwood.level.Feature;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -31,17 +30,10 @@ public record JsonSwitchHandler(ClusterAdmin admin) {
   }
 
   private void set(ApiExchange call, boolean on) {
-    if (Feature.JSON.isEnabledAt(admin.levels().level())) {
-      call.respondWhen(
-          admin.propose(new SwitchCommand.SetJson(on), call.deadline()),
-          result ->
-              result instanceof ClusterResult.Accepted ? status(on) : Reply.of(Outcome.NOT_READY));
-    } else if (on) {
-      call.respond(
-          Reply.of(Outcome.CHANGE_REFUSED, "JSON needs feature level " + Feature.JSON.level()));
-    } else {
-      call.respond(status(false));
-    }
+    call.respondWhen(
+        admin.propose(new SwitchCommand.SetJson(on), call.deadline()),
+        result ->
+            result instanceof ClusterResult.Accepted ? status(on) : Reply.of(Outcome.NOT_READY));
   }
 
   private static Reply status(boolean on) {

@@ -16,7 +16,6 @@ import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
@@ -35,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -82,7 +80,7 @@ public final class RestoreHandler {
     Bytes id = id(call);
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
-    SlotRule rule = slotRule(call).withPins(pins(call), Set.of());
+    SlotRule rule = new SlotRule(AdminParameters.flag(call, "hash-tags"), pins(call));
     // The rule changes only once the cluster has proved empty.
     call.respondFrom(
         reads,
@@ -96,7 +94,7 @@ public final class RestoreHandler {
                             : CompletableFuture.completedFuture(reply(begun))));
   }
 
-  private Map<Integer, Integer> pins(ApiExchange call) {
+  private static Map<Integer, Integer> pins(ApiExchange call) {
     Map<Integer, Integer> pins = new TreeMap<>();
     for (String pin :
         AdminParameters.optional(call, "pins")
@@ -106,21 +104,9 @@ public final class RestoreHandler {
       if (!parts.matches() || Integer.parseInt(parts.group(2)) >= Slot.COUNT) {
         throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "pins");
       }
-      DatabasesHandler.requireLevel(admin);
       pins.put(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
     }
     return pins;
-  }
-
-  private SlotRule slotRule(ApiExchange call) {
-    if (!AdminParameters.flag(call, "hash-tags")) {
-      return SlotRule.WHOLE_NAME;
-    }
-    if (!Feature.SPLITS.isEnabledAt(admin.levels().level())) {
-      throw new RequestRefusedException(
-          Outcome.LEVEL_TOO_LOW, "hash tags need feature level " + Feature.SPLITS.level());
-    }
-    return SlotRule.HASH_TAGS;
   }
 
   /**
@@ -186,9 +172,7 @@ public final class RestoreHandler {
     if (rule.continues() && key.isEmpty()) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, IdempotencyKey.HEADER);
     }
-    boolean redisAlone =
-        AdminParameters.flag(call, "redis-alone")
-            && Feature.SHARED_MARK.isEnabledAt(admin.levels().level());
+    boolean redisAlone = AdminParameters.flag(call, "redis-alone");
     respond(
         call,
         () ->

@@ -76,7 +76,6 @@ public final class ServiceHandler {
     call.respond(text(ready ? Outcome.OK : Outcome.NOT_READY, text.toString()));
   }
 
-  /** Earlier releases ignore {@code own}, and so err on the strict side. */
   private static Probe probe(ApiExchange call) {
     if (!call.query().mentions("voter")) {
       return Probe.CLIENTS;

@@ -14,8 +14,6 @@ import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.Feature;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.access.OldPasswords;
@@ -120,9 +118,7 @@ public final class UserHandler {
   private void put(ApiExchange call) {
     String name = name(call);
     UserRule rule = rule(call);
-    if (rule == UserRule.ROTATE) {
-      requireLevel(Feature.USER_CHANGES, "two passwords");
-    } else {
+    if (rule != UserRule.ROTATE) {
       Guard.KEEP_OLD.refuseMisspelled(call.query().names());
     }
     boolean keepsRoles = rule == UserRule.PASSWORD || rule == UserRule.ROTATE;
@@ -162,11 +158,8 @@ public final class UserHandler {
 
   private void confine(ApiExchange call) {
     String name = name(call);
-    Optional<Set<Role>> roles = Optional.empty();
-    if (call.query().mentions("roles")) {
-      roles = Optional.of(roles(call));
-      requireLevel(Feature.USER_CHANGES, "new roles without a password");
-    }
+    Optional<Set<Role>> roles =
+        call.query().mentions("roles") ? Optional.of(roles(call)) : Optional.empty();
     UserChange change = new UserChange(roles, databases(call), channels(call), false);
     if (roles.isEmpty() && change.databases().isEmpty() && change.channels().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, DATABASES);
@@ -175,7 +168,6 @@ public final class UserHandler {
   }
 
   private void dropOldPassword(ApiExchange call) {
-    requireLevel(Feature.USER_CHANGES, "two passwords");
     propose(call, new UsersCommand.ChangeUser(name(call), UserChange.DROP_OLD_PASSWORD));
   }
 
@@ -183,21 +175,17 @@ public final class UserHandler {
     call.respondWhen(admin.propose(command, call.deadline()), UserHandler::reply);
   }
 
-  private Optional<DatabaseSet> databases(ApiExchange call) {
-    return limit(call, DATABASES, Guard.DATABASES, Feature.CONFINED_USERS, DatabaseSet::parse);
+  private static Optional<DatabaseSet> databases(ApiExchange call) {
+    return limit(call, DATABASES, Guard.DATABASES, DatabaseSet::parse);
   }
 
-  private Optional<ChannelSet> channels(ApiExchange call) {
-    return limit(call, CHANNELS, Guard.CHANNELS, Feature.USER_CHANGES, ChannelSet::parse);
+  private static Optional<ChannelSet> channels(ApiExchange call) {
+    return limit(call, CHANNELS, Guard.CHANNELS, ChannelSet::parse);
   }
 
   /** A parameter that is misspelled or empty must not give a user all databases or channels. */
-  private <T> Optional<T> limit(
-      ApiExchange call,
-      String name,
-      Guard guard,
-      Feature feature,
-      Function<String, Optional<T>> parser) {
+  private static <T> Optional<T> limit(
+      ApiExchange call, String name, Guard guard, Function<String, Optional<T>> parser) {
     if (!call.query().mentions(name)) {
       guard.refuseMisspelled(call.query().names());
       return Optional.empty();
@@ -207,16 +195,7 @@ public final class UserHandler {
     if (limit.isEmpty() || call.query().repeats(name)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
     }
-    requireLevel(feature, "a user's " + name);
     return limit;
-  }
-
-  private void requireLevel(Feature feature, String what) {
-    if (!feature.isEnabledAt(admin.levels().level())) {
-      throw new LevelTooLowException(
-          "%s need feature level %d; 'raftwood admin level' says what is missing"
-              .formatted(what, feature.level()));
-    }
   }
 
   private Bytes salt() {
