@@ -29,6 +29,11 @@ public final class RecordJson {
     return Bytes.wrap(JSON.toJSONBytes(tree(value), JSONWriter.Feature.PrettyFormat));
   }
 
+  /** The same as {@link #write}, on one line. */
+  public static Bytes writeCompact(Object value) {
+    return Bytes.wrap(JSON.toJSONBytes(tree(value)));
+  }
+
   /** Null for an empty optional: fastjson2 omits such a member. */
   private static Object tree(Object value) {
     if (value instanceof Optional<?> optional) {
@@ -72,6 +77,12 @@ public final class RecordJson {
    */
   public static <T extends Record> T read(Object json, Class<T> type) {
     return type.cast(value(json, type));
+  }
+
+  /** Reads an array, as {@link #read} does each item. */
+  public static <T extends Record> List<T> readList(Object json, Class<T> type) {
+    List<?> items = as(json, List.class, List.of());
+    return items.stream().map(item -> read(item, type)).toList();
   }
 
   private static Object value(Object json, Type type) {

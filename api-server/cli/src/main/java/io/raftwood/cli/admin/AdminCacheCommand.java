@@ -1,13 +1,13 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.Pause;
+import io.raftwood.server.response.CacheResponse;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -32,8 +32,7 @@ import picocli.CommandLine.Spec;
     })
 final class AdminCacheCommand implements Callable<Integer> {
   private static final String PATH = "/admin/cache";
-  private static final String EPOCH = "epoch";
-  private static final String LEADER = "leader";
+
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -49,7 +48,7 @@ final class AdminCacheCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show(status(options.client()), options);
+    return show(options.client().get(PATH), options);
   }
 
   @Command(
@@ -79,20 +78,20 @@ final class AdminCacheCommand implements Callable<Integer> {
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
     ApiClient calls = asked.client();
     PrintWriter err = spec.commandLine().getErr();
-    JSONObject status = status(calls);
-    long epoch = status.getLongValue(EPOCH);
+    String body = calls.get(PATH);
+    long epoch = status(body).epoch();
     if (epoch == 0) {
       throw new CommandFailedException(
           ExitCode.FAILED, "the cache has never started; see 'raftwood admin status'");
     }
     Runnable reset = lost == null ? emptying(asked, epoch) : abandoning(calls, epoch, lost);
-    err.println(describe(status) + ". All its content will be lost.");
+    err.println(describe(status(body)) + ". All its content will be lost.");
     if (!yes && !Confirmation.isGiven("reset", streams, err)) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the cache was not reset");
     }
     reset.run();
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (status.getLongValue(EPOCH) <= epoch || !status.containsKey(LEADER)) {
+    while (status(body).epoch() <= epoch || status(body).leader().isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
             ExitCode.UNAVAILABLE,
@@ -100,9 +99,9 @@ final class AdminCacheCommand implements Callable<Integer> {
                 + " must reach the cache's voters; it is safe to run it again");
       }
       Pause.of(POLL);
-      status = status(calls);
+      body = calls.get(PATH);
     }
-    return show(status, asked);
+    return show(body, asked);
   }
 
   /** Returns what has all nodes give up their votes. */
@@ -123,22 +122,20 @@ final class AdminCacheCommand implements Callable<Integer> {
     return () -> calls.post("/admin/" + change, Bytes.EMPTY);
   }
 
-  private static JSONObject status(ApiClient calls) {
-    return JSON.parseObject(calls.get(PATH));
+  private static CacheResponse status(String body) {
+    return ResponseBody.read(body, CacheResponse.class);
   }
 
-  private static String describe(JSONObject status) {
-    long epoch = status.getLongValue(EPOCH);
-    String leader =
-        status.containsKey(LEADER) ? "led by " + status.get(LEADER) : "without a leader";
-    return epoch == 0
+  private static String describe(CacheResponse status) {
+    String leader = status.leader().map(node -> "led by " + node).orElse("without a leader");
+    return status.epoch() == 0
         ? "the cache has not started"
-        : "the cache is in epoch " + epoch + ", " + leader;
+        : "the cache is in epoch " + status.epoch() + ", " + leader;
   }
 
-  private int show(JSONObject status, AdminOptions asked) {
+  private int show(String body, AdminOptions asked) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(asked.json() ? status.toString() : describe(status));
+    out.println(asked.json() ? body.strip() : describe(status(body)));
     out.flush();
     return ExitCode.OK;
   }

@@ -4,11 +4,12 @@ import io.raftwood.admin.Alarm;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
-import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.response.CheckResponse;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;
@@ -113,18 +114,13 @@ public final class AdminCommand extends CommandGroup {
       })
   int check(@Mixin AdminOptions options, @Mixin JobOptions job) {
     String body = job.follow("/admin/check", options, streams, spec.commandLine().getErr());
-    CheckReport report = CheckReport.parse(body);
+    CheckReport report = new CheckReport(ResponseBody.list(body, CheckResponse.class));
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
       out.println(body.strip());
       return report.exitCode();
     }
-    TextTable table = new TextTable("GROUP", "NODE", "ROWS", "HASH", "VERDICT");
-    for (CheckReport.Line line : report.lines()) {
-      String hash = line.hash().isEmpty() ? "-" : line.hash();
-      table.add(line.group(), line.node(), line.rows(), hash, report.verdict(line));
-    }
-    out.print(table);
+    out.print(report.table());
     out.flush();
     return report.exitCode();
   }

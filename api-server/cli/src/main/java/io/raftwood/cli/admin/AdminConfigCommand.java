@@ -1,10 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import com.alibaba.fastjson2.JSONWriter;
+import io.raftwood.admin.EffectiveSetting;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.response.ConfigResponse;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,10 +41,10 @@ final class AdminConfigCommand extends CommandGroup {
       @Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
     NodeFanOut nodes = new NodeFanOut(options);
-    Map<String, JSONObject> responses =
+    Map<String, String> responses =
         nodes.ask("GET", "/admin/config", node, spec.commandLine().getErr());
     if (options.json()) {
-      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(NodeFanOut.json(responses));
     } else if (node.isPresent()) {
       out.print(withOrigins(responses.values().iterator().next()));
     } else {
@@ -56,25 +56,22 @@ final class AdminConfigCommand extends CommandGroup {
     return nodes.exitCode();
   }
 
-  private static TextTable withOrigins(JSONObject response) {
+  private static TextTable withOrigins(String response) {
     TextTable table = new TextTable("SETTING", "VALUE", "ORIGIN");
-    for (JSONObject setting : settings(response)) {
-      table.add(
-          setting.getString("key"), shown(setting.getString("value")), setting.getString("origin"));
+    for (EffectiveSetting setting : settings(response)) {
+      table.add(setting.key(), shown(setting.value()), setting.origin());
     }
     return table;
   }
 
-  private static Map<String, String> values(JSONObject response) {
+  private static Map<String, String> values(String response) {
     Map<String, String> values = new LinkedHashMap<>();
-    settings(response)
-        .forEach(
-            setting -> values.put(setting.getString("key"), shown(setting.getString("value"))));
+    settings(response).forEach(setting -> values.put(setting.key(), shown(setting.value())));
     return values;
   }
 
-  private static List<JSONObject> settings(JSONObject response) {
-    return response.getList("settings", JSONObject.class);
+  private static List<EffectiveSetting> settings(String response) {
+    return ResponseBody.read(response, ConfigResponse.class).settings();
   }
 
   private static String shown(String value) {

@@ -1,8 +1,8 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
@@ -11,12 +11,14 @@ import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
+import io.raftwood.server.response.DatabasesResponse;
+import io.raftwood.server.response.DatabasesResponse.Database;
+import io.raftwood.server.response.DatabasesResponse.Part;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,9 +69,10 @@ final class DatabasesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JSONObject status = new RuleClient(options.client(), PATH).status();
-    print(options.json() ? status.toString() : table(status));
-    List<String> unavailable = status.getList("unavailable", String.class);
+    String body = options.client().get(PATH);
+    DatabasesResponse status = ResponseBody.read(body, DatabasesResponse.class);
+    print(options.json() ? ResponseBody.compact(body) : table(status));
+    List<String> unavailable = status.unavailable();
     if (!unavailable.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
@@ -179,10 +182,10 @@ final class DatabasesCommand implements Callable<Integer> {
         "pin" + change.query() + place,
         change.database,
         asked,
-        database ->
-            database.getBooleanValue("pinned")
-                && group.stream().allMatch(database.getString("group")::equals)
-                && slot.stream().allMatch(database.getInteger("slot")::equals));
+        pin ->
+            pin.filter(found -> group.isEmpty() || group.equals(found.group()))
+                .filter(found -> slot.isEmpty() || slot.equals(found.slot()))
+                .isPresent());
   }
 
   @Command(
@@ -191,25 +194,23 @@ final class DatabasesCommand implements Callable<Integer> {
       description = {"Lets a database spread over all groups.", CONDITION},
       footer = {"", RuleClient.EXIT_CODES})
   int unpin(@Mixin Change change, @Mixin AdminOptions asked) {
-    return change(
-        "unpin" + change.query(),
-        change.database,
-        asked,
-        database -> !database.getBooleanValue("pinned"));
+    return change("unpin" + change.query(), change.database, asked, Optional::isEmpty);
   }
 
-  private int change(String request, int number, AdminOptions asked, Predicate<JSONObject> done) {
-    JSONObject status = new RuleClient(asked.client(), PATH).change(request);
-    JSONObject database =
-        status.getList("databases", JSONObject.class).stream()
-            .filter(one -> one.getIntValue("database") == number)
-            .findFirst()
-            .orElseGet(JSONObject::new);
+  /** {@code done} is given the database if it is pinned in the end. */
+  private int change(
+      String request, int number, AdminOptions asked, Predicate<Optional<Database>> done) {
+    String body = new RuleClient(asked.client(), PATH).change(request);
+    DatabasesResponse status = ResponseBody.read(body, DatabasesResponse.class);
+    Optional<Database> pinned =
+        status.databases().stream()
+            .filter(one -> one.database() == number && one.pinned())
+            .findFirst();
     String state =
-        database.getBooleanValue("pinned")
-            ? "pinned to " + database.getString("group") + " (slot " + database.get("slot") + ")"
-            : "unpinned";
-    if (!done.test(database)) {
+        pinned
+            .map(one -> "pinned to " + one.group().orElse("-") + " (" + pin(one) + ")")
+            .orElse("unpinned");
+    if (!done.test(pinned)) {
       throw new CommandFailedException(
           ExitCode.CONFLICT,
           "database "
@@ -217,30 +218,31 @@ final class DatabasesCommand implements Callable<Integer> {
               + " stays "
               + state
               + ": "
-              + status.getOrDefault("obstacle", "another change came in between"));
+              + status.progress().obstacle().orElse("another change came in between"));
     }
-    print(asked.json() ? status.toString() : "database " + number + " is " + state);
+    print(asked.json() ? ResponseBody.compact(body) : "database " + number + " is " + state);
     return ExitCode.OK;
   }
 
-  private static String table(JSONObject status) {
+  private static String table(DatabasesResponse status) {
     TextTable table = new TextTable("DATABASE", "KEYS", "SIZE", "PIN", "GROUPS", "LIMIT", "POLICY");
-    for (JSONObject database : status.getList("databases", JSONObject.class)) {
-      String holders =
-          database.getList("groups", JSONObject.class).stream()
-              .map(part -> part.getString("group"))
-              .collect(Collectors.joining(","));
-      long limit = database.getLongValue("limit");
+    for (Database database : status.databases()) {
+      List<String> holders = database.groups().stream().map(Part::group).toList();
+      long limit = database.limit();
       table.add(
-          database.get("database"),
-          database.get("keys"),
-          Units.roundBytes(database.getLongValue("bytes")),
-          database.getBooleanValue("pinned") ? "slot " + database.get("slot") : "-",
-          database.getOrDefault("group", holders.isEmpty() ? "-" : holders),
+          database.database(),
+          database.keys(),
+          Units.roundBytes(database.bytes()),
+          pin(database),
+          database.group().orElse(PlacementClient.names(holders)),
           limit > 0 ? Units.roundBytes(limit) : "-",
-          limit > 0 ? database.get("policy") : "-");
+          limit > 0 ? database.policy() : "-");
     }
-    return (table + (status.getBooleanValue("changing") ? "a pin is being changed" : "")).strip();
+    return (table + (status.progress().changing() ? "a pin is being changed" : "")).strip();
+  }
+
+  private static String pin(Database database) {
+    return database.slot().map(slot -> "slot " + slot).orElse("-");
   }
 
   private void print(String text) {

@@ -1,11 +1,12 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.server.response.BackupHistoryResponse;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -82,7 +83,10 @@ final class GrowCommand implements Callable<Integer> {
             .sendToEach(options.endpoints(), ApiRequest.of("GET", "/admin/backup/history"))
             .stream()
             .anyMatch(
-                response -> JSON.parseObject(response.text()).getLongValue("retentionMillis") > 0);
+                response ->
+                    ResponseBody.read(response.text(), BackupHistoryResponse.class)
+                            .retentionMillis()
+                        > 0);
     if (kept) {
       PrintWriter err = spec.commandLine().getErr();
       err.println(

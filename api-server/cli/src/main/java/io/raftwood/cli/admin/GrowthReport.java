@@ -1,13 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONException;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
-import io.raftwood.json.RecordJson;
 import io.raftwood.server.config.Units;
 import io.raftwood.server.response.GrowthResponse;
 import io.raftwood.server.response.GrowthResponse.Group;
@@ -23,14 +20,7 @@ record GrowthReport(GrowthResponse response) {
   }
 
   static GrowthReport parse(String body) {
-    if (!JSON.isValidObject(body)) {
-      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON");
-    }
-    try {
-      return new GrowthReport(RecordJson.read(JSON.parseObject(body), GrowthResponse.class));
-    } catch (JSONException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "the node's response is malformed: " + e);
-    }
+    return new GrowthReport(ResponseBody.read(body, GrowthResponse.class));
   }
 
   /** The lines for {@code admin status}. */

@@ -1,13 +1,13 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.cluster.growth.SeenRequest;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.server.response.GuardResponse;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -64,25 +64,22 @@ final class GuardCommand implements Callable<Integer> {
   }
 
   private int show(String body, AdminOptions asked) {
-    JSONObject guard = JSON.parseObject(body);
+    GuardResponse guard = ResponseBody.read(body, GuardResponse.class);
     PrintWriter out = spec.commandLine().getOut();
     out.println(asked.json() ? body.strip() : text(guard));
     out.flush();
-    return guard.getBooleanValue("complete") ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    return guard.complete() ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 
-  private static String text(JSONObject guard) {
-    List<JSONObject> requests = ClusterStatus.objects(guard, "requests");
+  private static String text(GuardResponse guard) {
+    List<SeenRequest> requests = guard.requests();
     TextTable table = new TextTable("COMMAND", "DATABASES", "REQUESTS");
-    for (JSONObject seen : requests) {
-      table.add(
-          seen.getString("command"),
-          String.join(",", seen.getList("databases", String.class)),
-          seen.getString("count"));
+    for (SeenRequest seen : requests) {
+      table.add(seen.command(), PlacementClient.names(seen.databases()), seen.count());
     }
     return (requests.isEmpty()
             ? "no requests are known that a split could break"
             : table.toString().stripTrailing())
-        + (guard.containsKey("warning") ? "\nwarning: " + guard.getString("warning") : "");
+        + guard.warning().map(warning -> "\nwarning: " + warning).orElse("");
   }
 }

@@ -1,10 +1,11 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.server.response.GuardResponse;
+import io.raftwood.server.response.HashTagsResponse;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,7 +34,7 @@ final class HashTagsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return show(new RuleClient(options.client(), PATH).status(), options);
+    return show(options.client().get(PATH), options);
   }
 
   @Command(
@@ -61,8 +62,7 @@ final class HashTagsCommand implements Callable<Integer> {
 
   private static Optional<String> guardWarning(ApiClient calls) {
     try {
-      JSONObject guard = JSON.parseObject(calls.get(GuardCommand.PATH));
-      return Optional.ofNullable(guard.getString("hashTagsWarning"));
+      return ResponseBody.read(calls.get(GuardCommand.PATH), GuardResponse.class).hashTagsWarning();
     } catch (CommandFailedException e) {
       // The change is made in any case.
       return Optional.empty();
@@ -70,26 +70,29 @@ final class HashTagsCommand implements Callable<Integer> {
   }
 
   private int turn(String wanted, ApiClient calls, AdminOptions asked) {
-    JSONObject status = new RuleClient(calls, PATH).change(wanted);
+    String body = new RuleClient(calls, PATH).change(wanted);
+    HashTagsResponse status = ResponseBody.read(body, HashTagsResponse.class);
     if (!state(status).equals(wanted)) {
       throw new CommandFailedException(
           ExitCode.CONFLICT,
           "hash tags stay "
               + state(status)
               + ": "
-              + status.getOrDefault("obstacle", "somebody has changed them again"));
+              + status.progress().obstacle().orElse("somebody has changed them again"));
     }
-    return show(status, asked);
+    return show(body, asked);
   }
 
-  private static String state(JSONObject status) {
-    return status.getBooleanValue("enabled") ? "on" : "off";
+  private static String state(HashTagsResponse status) {
+    return status.enabled() ? "on" : "off";
   }
 
-  private int show(JSONObject status, AdminOptions asked) {
-    String change = status.getBooleanValue("changing") ? "; a change is under way" : "";
+  private int show(String body, AdminOptions asked) {
+    HashTagsResponse status = ResponseBody.read(body, HashTagsResponse.class);
+    String change = status.progress().changing() ? "; a change is under way" : "";
     PrintWriter out = spec.commandLine().getOut();
-    out.println(asked.json() ? status.toString() : "hash tags are " + state(status) + change);
+    out.println(
+        asked.json() ? ResponseBody.compact(body) : "hash tags are " + state(status) + change);
     out.flush();
     return ExitCode.OK;
   }

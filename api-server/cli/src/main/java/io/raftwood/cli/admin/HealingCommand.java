@@ -1,11 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cluster.HealingPolicy;
-import io.raftwood.json.RecordJson;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
 import io.raftwood.server.response.HealingResponse;
@@ -97,7 +96,7 @@ final class HealingCommand implements Callable<Integer> {
     if (asked.json()) {
       out.println(body.strip());
     } else {
-      HealingResponse healing = RecordJson.read(JSON.parseObject(body), HealingResponse.class);
+      HealingResponse healing = ResponseBody.read(body, HealingResponse.class);
       out.println(
           healing
                   .delayMillis()

@@ -1,15 +1,16 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.admin.JobProgress.Replica;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
+import io.raftwood.server.response.JobResponse;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 
@@ -42,26 +43,19 @@ final class JobOptions {
     try {
       while (true) {
         String body = calls.poll(job);
-        Optional<List<JSONObject>> pending = pending(body);
-        if (pending.isEmpty()) {
+        // The result is an array.
+        if (!JSON.isValidObject(body)) {
           return body;
         }
-        line.show(() -> text(pending.get(), Duration.ofNanos(System.nanoTime() - begin)));
+        List<Replica> pending = ResponseBody.read(body, JobResponse.class).pending();
+        line.show(() -> text(pending, Duration.ofNanos(System.nanoTime() - begin)));
       }
     } finally {
       line.end();
     }
   }
 
-  /** The replicas that the job still waits for; empty if {@code body} is the final result. */
-  private static Optional<List<JSONObject>> pending(String body) {
-    return Optional.of(body)
-        .filter(JSON::isValidObject)
-        .map(text -> JSON.parseObject(text).getJSONArray("pending"))
-        .map(replicas -> replicas.toList(JSONObject.class));
-  }
-
-  private static String text(List<JSONObject> pending, Duration elapsed) {
+  private static String text(List<Replica> pending, Duration elapsed) {
     List<String> named =
         new ArrayList<>(pending.stream().limit(NAMED_MAX).map(JobOptions::text).toList());
     if (pending.size() > NAMED_MAX) {
@@ -70,11 +64,8 @@ final class JobOptions {
     return elapsed.toSeconds() + " s: " + (named.isEmpty() ? "starting" : String.join(", ", named));
   }
 
-  private static String text(JSONObject replica) {
-    long mib = replica.getLongValue("bytes") >> 20;
-    return replica.getString("group")
-        + " on "
-        + replica.getString("node")
-        + (mib > 0 ? " " + mib + " MiB" : "");
+  private static String text(Replica replica) {
+    long mib = replica.bytes() >> 20;
+    return replica.group() + " on " + replica.node() + (mib > 0 ? " " + mib + " MiB" : "");
   }
 }

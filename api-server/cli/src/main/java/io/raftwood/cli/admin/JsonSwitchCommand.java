@@ -1,9 +1,8 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.json.RecordJson;
 import io.raftwood.server.response.JsonSwitchResponse;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -45,7 +44,7 @@ final class JsonSwitchCommand implements Callable<Integer> {
   }
 
   private int show(String body, AdminOptions asked) {
-    boolean on = RecordJson.read(JSON.parseObject(body), JsonSwitchResponse.class).on();
+    boolean on = ResponseBody.read(body, JsonSwitchResponse.class).on();
     PrintWriter out = spec.commandLine().getOut();
     out.println(asked.json() ? body.strip() : "JSON is " + (on ? "on" : "off"));
     out.flush();

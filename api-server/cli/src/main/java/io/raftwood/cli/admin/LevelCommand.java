@@ -1,9 +1,9 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.admin.LevelReport;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.Pause;
@@ -78,8 +78,8 @@ final class LevelCommand implements Callable<Integer> {
   }
 
   private static boolean raised(String response) {
-    JSONObject report = JSON.parseObject(response);
-    return report.getIntValue("level") >= report.getIntValue("newest");
+    LevelReport report = ResponseBody.read(response, LevelReport.class);
+    return report.level() >= report.newest();
   }
 
   private void show(String response, AdminOptions asked) {
@@ -87,26 +87,21 @@ final class LevelCommand implements Callable<Integer> {
     if (asked.json()) {
       out.println(response.strip());
     } else {
-      print(JSON.parseObject(response), out);
+      print(ResponseBody.read(response, LevelReport.class), out);
     }
     out.flush();
   }
 
-  private static void print(JSONObject report, PrintWriter out) {
-    int level = report.getIntValue("level");
-    int newest = report.getIntValue("newest");
+  private static void print(LevelReport report, PrintWriter out) {
+    int level = report.level();
+    int newest = report.newest();
     out.println("feature level " + level + (level < newest ? " of " + newest : ", the newest"));
     TextTable table = new TextTable("NODE", "KNOWS UP TO", "HOLDS THE LEVEL BACK");
-    for (JSONObject node : nodes(report)) {
-      int known = node.getIntValue("newest");
-      String obstacle = node.getString("obstacle");
-      table.add(
-          node.getString("name"),
-          known == 0 ? "-" : Integer.toString(known),
-          obstacle == null ? "-" : obstacle);
+    for (LevelReport.Node node : report.nodes()) {
+      table.add(node.name(), node.newest() == 0 ? "-" : node.newest(), node.obstacle().orElse("-"));
     }
     out.print(table);
-    if (level < newest && nodes(report).stream().noneMatch(LevelCommand::holdsBack)) {
+    if (level < newest && report.nodes().stream().allMatch(node -> node.obstacle().isEmpty())) {
       out.println(HOW_TO_RAISE);
     }
   }
@@ -121,11 +116,9 @@ final class LevelCommand implements Callable<Integer> {
     List<String> remarks = new ArrayList<>();
     remarks.add("feature level " + level + " of " + newest);
     try {
-      JSONObject report = JSON.parseObject(calls.get("/admin/level"));
-      nodes(report).stream()
-          .filter(LevelCommand::holdsBack)
-          .map(node -> "  held back by " + node.getString("name") + ": " + node.get("obstacle"))
-          .forEach(remarks::add);
+      for (var node : ResponseBody.read(calls.get("/admin/level"), LevelReport.class).nodes()) {
+        node.obstacle().ifPresent(why -> remarks.add("  held back by " + node.name() + ": " + why));
+      }
     } catch (CommandFailedException e) {
       remarks.add("  'raftwood admin level' says what holds it back");
     }
@@ -143,13 +136,5 @@ final class LevelCommand implements Callable<Integer> {
                 "%s: %.0f%% of the records have been migrated to key order"
                     .formatted(group, 100 * moves.get(group)))
         .toList();
-  }
-
-  private static boolean holdsBack(JSONObject node) {
-    return node.containsKey("obstacle");
-  }
-
-  private static List<JSONObject> nodes(JSONObject report) {
-    return report.getJSONArray("nodes").toList(JSONObject.class);
   }
 }

@@ -1,14 +1,12 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import com.alibaba.fastjson2.JSONWriter;
+import io.raftwood.cli.client.ResponseBody;
+import io.raftwood.server.response.LogLevelsResponse;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,13 +59,13 @@ final class LogLevelCommand implements Callable<Integer> {
   public Integer call() {
     NodeFanOut nodes = new NodeFanOut(options);
     PrintWriter err = spec.commandLine().getErr();
-    Map<String, JSONObject> responses =
+    Map<String, String> responses =
         arguments.isEmpty()
             ? nodes.ask("GET", "/admin/log-levels", node, err)
             : nodes.ask("POST", "/admin/log-level?" + change(), node, err);
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
-      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(NodeFanOut.json(responses));
     } else {
       GroupedNodeValues same = new GroupedNodeValues(nodes.areAll());
       responses.forEach((name, response) -> same.add(name, levels(response)));
@@ -89,9 +87,7 @@ final class LogLevelCommand implements Callable<Integer> {
         : query + "&" + PlacementClient.parameter("logger", arguments.get(0));
   }
 
-  private static Map<String, String> levels(JSONObject response) {
-    Map<String, String> levels = new TreeMap<>();
-    response.getJSONObject("levels").forEach((name, level) -> levels.put(name, level.toString()));
-    return levels;
+  private static Map<String, String> levels(String response) {
+    return ResponseBody.read(response, LogLevelsResponse.class).levels();
   }
 }

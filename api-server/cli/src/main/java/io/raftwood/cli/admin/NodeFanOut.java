@@ -1,7 +1,7 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
+import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.Identity;
@@ -37,12 +37,12 @@ final class NodeFanOut {
   }
 
   /**
-   * The responses by node, in the cluster map's order. Failures are printed to {@code err}.
+   * The bodies by node, in the cluster map's order. Failures are printed to {@code err}.
    *
    * @param only the one node to ask; empty = all
    * @throws CommandFailedException when there is no such node, or all refuse
    */
-  Map<String, JSONObject> ask(String method, String path, Optional<String> only, PrintWriter err) {
+  Map<String, String> ask(String method, String path, Optional<String> only, PrintWriter err) {
     Map<String, String> addresses = addresses(only);
     ApiRequest request = ApiRequest.of(method, path);
     Map<String, ParallelRequests.Result<ApiResponse>> all =
@@ -50,7 +50,7 @@ final class NodeFanOut {
             addresses.keySet(),
             options.timeout(),
             name -> () -> client.send(addresses.get(name), request, options.timeout()));
-    Map<String, JSONObject> responses = new LinkedHashMap<>();
+    Map<String, String> responses = new LinkedHashMap<>();
     List<String> failures = new ArrayList<>();
     addresses.forEach(
         (name, address) ->
@@ -70,12 +70,18 @@ final class NodeFanOut {
   }
 
   private static void sort(
-      String name, ApiResponse response, Map<String, JSONObject> responses, List<String> failures) {
+      String name, ApiResponse response, Map<String, String> responses, List<String> failures) {
     if (response.status() == OK) {
-      responses.put(name, JSON.parseObject(response.text()));
+      responses.put(name, response.text());
     } else {
       failures.add(name + ": HTTP " + response.status() + " " + response.error());
     }
+  }
+
+  /** The bodies as one array, with any unknown members. */
+  static String json(Map<String, String> bodies) {
+    return JSON.toJSONString(
+        bodies.values().stream().map(JSON::parse).toList(), JSONWriter.Feature.PrettyFormat);
   }
 
   /** 0 if every queried node responded successfully. */

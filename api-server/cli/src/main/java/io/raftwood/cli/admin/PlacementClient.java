@@ -1,19 +1,15 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONArray;
-import com.alibaba.fastjson2.JSONException;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiClient;
-import io.raftwood.cli.client.ClusterStatus;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.Pause;
 import io.raftwood.cli.node.TextTable;
-import io.raftwood.json.RecordJson;
+import io.raftwood.server.response.ChangeResponse;
 import io.raftwood.server.response.GroupResponse;
 import io.raftwood.server.response.NodeResponse;
 import java.io.PrintWriter;
@@ -21,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,30 +55,27 @@ final class PlacementClient {
   /** Requests a change that is complete once {@code open} returns no pending work. */
   int change(String path, Bytes body, WaitOptions wait, Supplier<List<String>> open) {
     String response = calls.post(path, body);
+    ChangeResponse accepted = ResponseBody.read(response, ChangeResponse.class);
     if (options.json()) {
       out().println(response.strip());
     } else {
-      print(JSON.parseObject(response));
+      print(accepted);
     }
     out().flush();
-    JSONObject accepted = JSON.parseObject(response);
-    if (wait.wanted() && accepted.getBooleanValue("growing")) {
-      new GrowthWait(spec, options, calls).follow(accepted.getLongValue("epoch"), wait);
+    if (wait.wanted() && accepted.growing().orElse(false)) {
+      new GrowthWait(spec, options, calls).follow(accepted.epoch(), wait);
     } else if (wait.wanted()) {
       follow(wait, open);
     }
     return ExitCode.OK;
   }
 
-  private void print(JSONObject response) {
-    List<JSONObject> groups = ClusterStatus.objects(response, "groups");
-    out().println("accepted, epoch " + response.getLongValue("epoch"));
-    for (JSONObject group : groups) {
-      out().println("  " + group.getString("name") + ": " + names(group.getJSONArray("voters")));
-    }
-    if (response.containsKey("warning")) {
-      out().println("warning: " + response.getString("warning"));
-    }
+  private void print(ChangeResponse response) {
+    out().println("accepted, epoch " + response.epoch());
+    response
+        .groups()
+        .forEach(group -> out().println("  " + group.name() + ": " + names(group.voters())));
+    response.warning().ifPresent(warning -> out().println("warning: " + warning));
   }
 
   /** Polls until nothing is pending twice in a row: reports are up to half a second old. */
@@ -185,7 +177,7 @@ final class PlacementClient {
   }
 
   List<GroupResponse> groups(String path) {
-    return list(calls.get(path), GroupResponse.class);
+    return ResponseBody.list(calls.get(path), GroupResponse.class);
   }
 
   List<NodeResponse> nodes() {
@@ -193,16 +185,7 @@ final class PlacementClient {
   }
 
   static List<NodeResponse> nodes(ApiClient calls) {
-    return list(calls.get("/admin/nodes"), NodeResponse.class);
-  }
-
-  private static <T extends Record> List<T> list(String body, Class<T> type) {
-    try {
-      JSONArray items = Objects.requireNonNullElse(JSON.parseArray(body), new JSONArray());
-      return items.stream().map(item -> RecordJson.read(item, type)).toList();
-    } catch (JSONException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
-    }
+    return ResponseBody.list(calls.get("/admin/nodes"), NodeResponse.class);
   }
 
   /** Prints the raw response if JSON output was requested; returns whether it did. */

@@ -1,10 +1,10 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.response.SlowLogResponse;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -54,11 +54,11 @@ final class SlowLogCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeFanOut nodes = new NodeFanOut(options);
-    Map<String, JSONObject> responses =
+    Map<String, String> responses =
         nodes.ask("GET", "/admin/slowlog", node, spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
-      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(NodeFanOut.json(responses));
     } else {
       out.print(table(responses));
     }
@@ -66,7 +66,7 @@ final class SlowLogCommand implements Callable<Integer> {
     return nodes.exitCode();
   }
 
-  private TextTable table(Map<String, JSONObject> responses) {
+  private TextTable table(Map<String, String> responses) {
     TextTable table =
         new TextTable(
             "BEGAN",
@@ -82,33 +82,33 @@ final class SlowLogCommand implements Callable<Integer> {
             "TARGET");
     responses.entrySet().stream()
         .flatMap(response -> lines(response.getKey(), response.getValue()).stream())
-        .sorted(Comparator.comparing((Line line) -> line.request().getString("began")).reversed())
+        .sorted(Comparator.comparing((Line line) -> line.request().began()).reversed())
         .limit(limit)
         .forEach(line -> add(table, line));
     return table;
   }
 
-  private static List<Line> lines(String node, JSONObject response) {
-    return response.getJSONArray("requests").toList(JSONObject.class).stream()
+  private static List<Line> lines(String node, String response) {
+    return ResponseBody.read(response, SlowLogResponse.class).requests().stream()
         .map(request -> new Line(node, request))
         .toList();
   }
 
   private static void add(TextTable table, Line line) {
-    JSONObject request = line.request();
+    SlowLogResponse.Request request = line.request();
     table.add(
-        request.getString("began"),
+        request.began(),
         line.node(),
-        request.getString("operation"),
-        request.getString("outcome"),
-        request.getLongValue("answerMillis") + " ms",
-        request.getLongValue("totalMillis") + " ms",
-        request.getString("client"),
-        request.getOrDefault("user", "-"),
-        request.getOrDefault("database", "-"),
-        request.getString("id"),
-        PrintableBytes.escaped(request.getString("target")));
+        request.operation(),
+        request.outcome(),
+        request.answerMillis() + " ms",
+        request.totalMillis() + " ms",
+        request.client(),
+        request.user().orElse("-"),
+        request.database().map(String::valueOf).orElse("-"),
+        request.id(),
+        PrintableBytes.escaped(request.target()));
   }
 
-  private record Line(String node, JSONObject request) {}
+  private record Line(String node, SlowLogResponse.Request request) {}
 }

@@ -1,7 +1,7 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.admin.SnapshotReport;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
@@ -51,18 +51,14 @@ final class SnapshotCommand implements Callable<Integer> {
       out.flush();
       return ExitCode.OK;
     }
-    List<JSONObject> reports = JSON.parseArray(body).toList(JSONObject.class);
+    List<SnapshotReport> reports = ResponseBody.list(body, SnapshotReport.class);
     TextTable table = new TextTable("GROUP", "NODE", "SNAPSHOT");
-    for (JSONObject report : reports) {
-      boolean done = report.getBooleanValue("done");
-      table.add(
-          report.getString("group"),
-          report.getString("node"),
-          done ? "taken" : report.getString("detail"));
+    for (SnapshotReport report : reports) {
+      table.add(report.group(), report.node(), report.done() ? "taken" : report.detail());
     }
     out.print(table);
     out.flush();
-    boolean all = reports.stream().allMatch(report -> report.getBooleanValue("done"));
+    boolean all = reports.stream().allMatch(SnapshotReport::done);
     return all ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 }

@@ -1,13 +1,13 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiClient;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.response.TimeResponse;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +33,6 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin time", "  raftwood admin time step"})
 final class TimeCommand implements Callable<Integer> {
-  private static final String FAILURE = "failure";
-  private static final String LEAD = "leadMillis";
 
   private final StandardStreams streams;
 
@@ -71,7 +69,7 @@ final class TimeCommand implements Callable<Integer> {
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
     ApiClient calls = asked.client();
     PrintWriter err = spec.commandLine().getErr();
-    List<JSONObject> before = groups(calls.get("/admin/time"));
+    List<TimeResponse> before = groups(calls.get("/admin/time"));
     print(err, lags(before));
     if (!complete(before)) {
       throw new CommandFailedException(
@@ -88,50 +86,50 @@ final class TimeCommand implements Callable<Integer> {
     err.flush();
     String response = calls.post("/admin/time/step", Bytes.EMPTY);
     TextTable table = new TextTable("GROUP", "STEPPED");
-    groups(response).forEach(group -> table.add(group.getString("group"), lag(group)));
+    groups(response).forEach(group -> table.add(group.group(), lag(group)));
     print(spec.commandLine().getOut(), asked.json() ? response : table.toString());
     return complete(groups(response)) ? ExitCode.OK : ExitCode.UNKNOWN;
   }
 
-  private static String lags(List<JSONObject> groups) {
-    boolean ahead = groups.stream().anyMatch(group -> group.getLongValue(LEAD) >= 1000);
+  private static String lags(List<TimeResponse> groups) {
+    boolean ahead = groups.stream().anyMatch(group -> group.leadMillis().orElse(0L) >= 1000);
     TextTable table =
         ahead
             ? new TextTable("GROUP", "WOULD END", "LAG", "LEAD")
             : new TextTable("GROUP", "WOULD END", "LAG");
-    for (JSONObject group : groups) {
-      String ending = group.containsKey(FAILURE) ? "-" : ending(List.of(group));
+    for (TimeResponse group : groups) {
+      String ending = group.failure().isPresent() ? "-" : ending(List.of(group));
       if (ahead) {
-        String lead = group.containsKey(LEAD) ? duration(group, LEAD) : "-";
-        table.add(group.getString("group"), ending, lag(group), lead);
+        String lead = group.leadMillis().map(TimeCommand::duration).orElse("-");
+        table.add(group.group(), ending, lag(group), lead);
       } else {
-        table.add(group.getString("group"), ending, lag(group));
+        table.add(group.group(), ending, lag(group));
       }
     }
     return table.toString();
   }
 
-  private static String ending(List<JSONObject> groups) {
-    boolean exact = groups.stream().allMatch(group -> group.getBooleanValue("endingExact"));
-    long sum = groups.stream().mapToLong(group -> group.getLongValue("ending")).sum();
+  private static String ending(List<TimeResponse> groups) {
+    boolean exact = groups.stream().allMatch(group -> group.endingExact().orElse(false));
+    long sum = groups.stream().mapToLong(group -> group.ending().orElse(0L)).sum();
     return (exact ? "" : "at least ") + sum;
   }
 
-  private static String lag(JSONObject group) {
-    return group.containsKey(FAILURE) ? group.getString(FAILURE) : duration(group, "lagMillis");
+  private static String lag(TimeResponse group) {
+    return group.failure().orElse(duration(group.lagMillis().orElse(0L)));
   }
 
-  private static String duration(JSONObject group, String field) {
-    Duration seconds = Duration.ofSeconds(group.getLongValue(field) / 1000);
+  private static String duration(long millis) {
+    Duration seconds = Duration.ofSeconds(millis / 1000);
     return seconds.toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
-  private static boolean complete(List<JSONObject> groups) {
-    return groups.stream().noneMatch(group -> group.containsKey(FAILURE));
+  private static boolean complete(List<TimeResponse> groups) {
+    return groups.stream().noneMatch(group -> group.failure().isPresent());
   }
 
-  private static List<JSONObject> groups(String response) {
-    return JSON.parseArray(response).toList(JSONObject.class);
+  private static List<TimeResponse> groups(String response) {
+    return ResponseBody.list(response, TimeResponse.class);
   }
 
   private static void print(PrintWriter writer, String text) {

@@ -1,11 +1,10 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
@@ -13,6 +12,8 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.server.response.KeySizesResponse;
+import io.raftwood.server.response.TopResponse;
 import io.raftwood.top.RequestSampler;
 import java.io.PrintWriter;
 import java.util.List;
@@ -103,13 +104,11 @@ final class TopCommand implements Callable<Integer> {
     if (seconds < 1 || seconds > RequestSampler.KEPT_SECONDS) {
       throw CommandFailedException.usage("--seconds must be within 1 to 60");
     }
-    JSONObject top =
-        JSON.parseObject(options.client().get("/admin/top?seconds=" + seconds + "&sort=" + sort));
-    print(options.json() ? top.toString() : new TopReport(top).requests());
+    String body = options.client().get("/admin/top?seconds=" + seconds + "&sort=" + sort);
+    TopResponse top = ResponseBody.read(body, TopResponse.class);
+    print(options.json() ? body : TopReport.requests(top));
     List<String> missing =
-        top.getList("missing", JSONObject.class).stream()
-            .map(node -> node.get("node") + " " + node.get("reason"))
-            .toList();
+        top.missing().stream().map(node -> node.node() + " " + node.reason()).toList();
     if (!missing.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE, "not counted: " + String.join(", ", missing));
@@ -132,19 +131,20 @@ final class TopCommand implements Callable<Integer> {
     ApiClient client = asked.client();
     ProgressLine line =
         new ProgressLine(spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), logged);
-    JSONObject scan;
+    String body;
+    KeySizesResponse scan;
     try {
       do {
         // Not hedged: another node would answer sooner than one that pauses, and start over.
-        scan =
-            JSON.parseObject(
-                client.send(ApiRequest.post(job, Target.CLUSTER, Retry.SEQUENTIAL)).text());
-        line.show(new TopReport(scan)::total);
-      } while (!scan.getBooleanValue("done"));
+        body = client.send(ApiRequest.post(job, Target.CLUSTER, Retry.SEQUENTIAL)).text();
+        scan = ResponseBody.read(body, KeySizesResponse.class);
+        String total = TopReport.total(scan);
+        line.show(() -> total);
+      } while (!scan.done());
     } finally {
       line.end();
     }
-    print(asked.json() ? scan.toString() : new TopReport(scan).sizes(Bytes.utf8(scope.prefix)));
+    print(asked.json() ? body : TopReport.sizes(scan, Bytes.utf8(scope.prefix)));
     return ExitCode.OK;
   }
 

@@ -1,13 +1,11 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONArray;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.NameRule;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.CredentialOptions;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
@@ -15,6 +13,7 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.server.response.UserResponse;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -176,37 +175,31 @@ public final class UserCommand extends CommandGroup {
       return ExitCode.OK;
     }
     TextTable table = new TextTable("USER", "ROLES", "DATABASES", "CHANNELS", "OLD PASSWORD");
-    JSONArray users = JSON.parseArray(body);
-    for (int i = 0; i < users.size(); i++) {
-      JSONObject user = users.getJSONObject(i);
+    for (UserResponse user : ResponseBody.list(body, UserResponse.class)) {
       table.add(
-          user.getString("name"),
-          String.join(",", user.getList("roles", String.class)),
-          limit(user, "databases"),
-          limit(user, "channels"),
-          user.containsKey("oldPassword") ? use(user.getJSONObject("oldPassword")) : "-");
+          user.name(),
+          String.join(",", user.rights().roles()),
+          user.rights().databases().map(UserCommand::limit).orElse("all"),
+          user.rights().channels().map(UserCommand::limit).orElse("all"),
+          user.oldPassword().map(UserCommand::use).orElse("-"));
     }
     out().print(table);
     out().flush();
     return ExitCode.OK;
   }
 
-  private static String limit(JSONObject user, String field) {
-    String named =
-        user.containsKey(field) ? String.join(",", user.getList(field, String.class)) : "all";
-    return named.isEmpty() ? "none" : named;
+  private static String limit(List<?> allowed) {
+    return allowed.isEmpty() ? "none" : PlacementClient.names(allowed);
   }
 
-  private static String use(JSONObject password) {
+  private static String use(UserResponse.OldPassword password) {
     List<String> facts = new ArrayList<>();
-    long connections = password.getLongValue("connections");
+    long connections = password.connections();
     if (connections > 0) {
       facts.add("in use by " + connections + (connections == 1 ? " connection" : " connections"));
     }
-    if (password.containsKey("idleSeconds")) {
-      facts.add("last sent " + password.getLongValue("idleSeconds") + " s ago");
-    }
-    List<String> unreachable = password.getList("unreachable", String.class);
+    password.idleSeconds().ifPresent(seconds -> facts.add("last sent " + seconds + " s ago"));
+    List<String> unreachable = password.unreachable();
     if (!unreachable.isEmpty()) {
       facts.add("unknown at " + String.join(",", unreachable));
     }
@@ -254,7 +247,7 @@ public final class UserCommand extends CommandGroup {
   }
 
   private static String usualRoles(ApiClient calls) {
-    boolean first = JSON.parseArray(calls.get("/admin/users")).isEmpty();
+    boolean first = ResponseBody.list(calls.get("/admin/users"), UserResponse.class).isEmpty();
     return first ? ALL_ROLES : USUAL_ROLES;
   }
 

@@ -129,7 +129,6 @@ class AdminCommandTest {
   @Test
   void checkTellsEqualFromUnequalFromUnknown() {
     assertThat(check("[" + group("aa", "aa") + "]").exitCode()).isZero();
-    assertThat(check("{\"groups\":[" + group("aa", "aa") + "]}").exitCode()).isZero();
 
     CliRun unequal = check("[" + group("aa", "ab") + "]");
     assertThat(unequal.exitCode()).isEqualTo(1);

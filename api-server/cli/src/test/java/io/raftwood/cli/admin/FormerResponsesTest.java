@@ -89,8 +89,8 @@ class FormerResponsesTest {
 
   @Test
   void unknownMembersAreIgnoredInTablesAndPassedOnAsJson() throws IOException {
-    // The members of log levels are loggers, and so never unknown.
-    change = body -> body.replaceAll("(?<!\"levels\":)\\{(?=\\s*\")", "{\"later\":{\"name\":[1]},");
+    // The members of a map are names, and so never unknown.
+    change = body -> body.replaceAll("(?<!\"(levels|groups)\":)\\{(?=\\s*\")", "{\"later\":{\"name\":[1]},");
     assertThat(output()).isEqualTo(recorded("/output.txt"));
     for (String command : COMMANDS) {
       assertThat(run(command + " -o json").out()).as(command).contains("\"later\"");

@@ -18,7 +18,7 @@ public record HealthResponse(
     List<Alarm> alarms) {
   /** A node, without what only admins may see. */
   public record Node(
-      @Inline NodeIdentity identity,
+      @Inline NodeLocation identity,
       String standing,
       String state,
       List<String> leads,

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** An item of {@code /admin/nodes}. */
 public record NodeResponse(
-    @Inline NodeIdentity identity,
+    @Inline NodeLocation identity,
     String raft,
     String standing,
     Optional<String> certificatesFrom,

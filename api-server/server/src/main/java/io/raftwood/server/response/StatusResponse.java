@@ -23,7 +23,7 @@ public record StatusResponse(
 
   /** Clients recognize the node that responds by {@code certificateEnds}: no other has it. */
   public record Node(
-      @Inline NodeIdentity identity,
+      @Inline NodeLocation identity,
       String raft,
       String incarnation,
       int index,

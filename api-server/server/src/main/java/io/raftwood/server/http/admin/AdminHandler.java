@@ -18,12 +18,12 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.response.NodeIdentity;
+import io.raftwood.server.response.CheckResponse;
+import io.raftwood.server.response.NodeLocation;
 import io.raftwood.server.response.NodeVitals;
 import io.raftwood.server.response.StatusResponse;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class AdminHandler {
         progress ->
             admin
                 .check(progress)
-                .thenApply(groups -> json(groups.stream().map(AdminHandler::fields).toList())));
+                .thenApply(groups -> json(groups.stream().map(AdminHandler::checked).toList())));
   }
 
   private StatusResponse status() {
@@ -99,7 +99,7 @@ public final class AdminHandler {
             ? admin.controls().certificateEnds().map(Instant::toString)
             : Optional.empty();
     return new StatusResponse.Node(
-        NodeIdentity.of(node),
+        NodeLocation.of(node),
         node.raft().toString(),
         node.incarnation(),
         node.index(),
@@ -155,25 +155,20 @@ public final class AdminHandler {
         status.learners().stream().map(PeerId::toString).toList());
   }
 
-  private static Map<String, Object> fields(GroupCheck check) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("group", check.group());
-    fields.put("index", check.index());
-    fields.put("equal", check.equal());
-    fields.put("replicas", check.replicas().stream().map(AdminHandler::fields).toList());
-    return fields;
-  }
-
-  private static Map<String, Object> fields(GroupCheck.ReplicaHash replica) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", replica.node());
-    replica.hash().ifPresent(hash -> fields.put("hash", hash));
-    fields.put("rows", replica.rows());
-    fields.put("detail", replica.detail());
-    return fields;
+  private static CheckResponse checked(GroupCheck check) {
+    return new CheckResponse(check.group(), check.index(), check.equal(), check.replicas());
   }
 
   static Reply json(Object value) {
-    return Reply.body(Outcome.OK, RecordJson.write(value).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return reply(RecordJson.write(value));
+  }
+
+  /** A response on one line. Scripts may depend on the form, so each operation keeps its own. */
+  public static Reply compactJson(Object value) {
+    return reply(RecordJson.writeCompact(value));
+  }
+
+  private static Reply reply(Bytes json) {
+    return Reply.body(Outcome.OK, json.concat(Bytes.utf8("\n")), JSON_TYPE);
   }
 }

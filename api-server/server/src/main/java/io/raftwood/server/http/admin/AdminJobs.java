@@ -5,6 +5,7 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.response.JobResponse;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -80,7 +81,9 @@ final class AdminJobs {
         job.result
             .thenApply(Optional::of)
             .completeOnTimeout(Optional.empty(), wait, TimeUnit.NANOSECONDS),
-        result -> result.orElseGet(() -> running(name.get(), job.progress)));
+        result ->
+            result.orElseGet(
+                () -> AdminHandler.json(new JobResponse(name.get(), job.progress.pending()))));
   }
 
   /**
@@ -137,20 +140,5 @@ final class AdminJobs {
         all.remove();
       }
     }
-  }
-
-  private static Reply running(String name, JobProgress progress) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("job", name);
-    fields.put("pending", progress.pending().stream().map(AdminJobs::fields).toList());
-    return AdminHandler.json(fields);
-  }
-
-  private static Map<String, Object> fields(JobProgress.Replica replica) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("group", replica.group());
-    fields.put("node", replica.node());
-    fields.put("bytes", replica.bytes());
-    return fields;
   }
 }

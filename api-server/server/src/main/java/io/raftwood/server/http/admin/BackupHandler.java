@@ -1,6 +1,7 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
+import static io.raftwood.server.http.admin.AdminHandler.compactJson;
+
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.BackupView;
 import io.raftwood.backup.BackupViews;
@@ -12,6 +13,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RecoveryTarget;
+import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.server.client.LongReads;
@@ -21,6 +23,10 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.BackupHistoryResponse;
+import io.raftwood.server.response.BackupHistoryResponse.Window;
+import io.raftwood.server.response.ReplayResponse;
+import io.raftwood.server.response.ViewResponse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,9 +82,7 @@ public final class BackupHandler {
   }
 
   private Reply withCount(BackupView view) {
-    Map<String, Object> fields = described(view);
-    fields.put("items", views.count(view.id()));
-    return json(fields);
+    return compactJson(described(view, Optional.of(views.count(view.id()))));
   }
 
   private void renew(ApiExchange call) {
@@ -86,7 +90,7 @@ public final class BackupHandler {
   }
 
   private void hold(ApiExchange call) {
-    call.respondWhen(holds.hold(backup(call), limit(call)), BackupHandler::json);
+    call.respondWhen(holds.hold(backup(call), limit(call)), AdminHandler::compactJson);
   }
 
   private void release(ApiExchange call) {
@@ -105,18 +109,33 @@ public final class BackupHandler {
     call.respondFrom(
         reads,
         () -> {
-          Queue<Map<String, Object>> opened = new ConcurrentLinkedQueue<>();
+          Queue<BackupView> opened = new ConcurrentLinkedQueue<>();
           return CompletableFuture.allOf(
                   groups.stream()
                       .map(group -> views.begin(backup, group, deadline, reads.executor()))
-                      .map(view -> view.thenApply(BackupHandler::described).thenAccept(opened::add))
+                      .map(view -> view.thenAccept(opened::add))
                       .toArray(CompletableFuture<?>[]::new))
-              .handle((all, leftOut) -> json(List.copyOf(opened)));
+              .handle(
+                  (all, leftOut) ->
+                      compactJson(opened.stream().map(BackupHandler::described).toList()));
         });
   }
 
   private void history(ApiExchange call) {
-    call.respondFrom(reads, () -> CompletableFuture.completedFuture(json(past.kept())));
+    call.respondFrom(reads, () -> CompletableFuture.completedFuture(compactJson(kept())));
+  }
+
+  private BackupHistoryResponse kept() {
+    HistoryViews.Kept kept = past.kept();
+    Map<String, List<Window>> groups = new LinkedHashMap<>();
+    kept.groups()
+        .forEach(
+            (group, all) -> groups.put(group, all.stream().map(BackupHandler::window).toList()));
+    return new BackupHistoryResponse(kept.bytes(), groups, kept.maxBytes(), kept.retentionMillis());
+  }
+
+  private static Window window(RecoveryWindow one) {
+    return new Window(one.fromIndex(), one.fromMillis(), one.open(), one.toIndex(), one.toMillis());
   }
 
   private void replay(ApiExchange call) {
@@ -128,24 +147,21 @@ public final class BackupHandler {
     RecoveryTarget target = byTime ? RecoveryTarget.ofTime(limit) : RecoveryTarget.ofIndex(limit);
     call.respondWhen(
         past.replay(backup(call), AdminParameters.required(call, "group"), target),
-        status -> json(ofReplay(status)));
+        status -> compactJson(ofReplay(status)));
   }
 
-  private static Map<String, Object> ofReplay(HistoryViews.Status status) {
+  private static ReplayResponse ofReplay(HistoryViews.Status status) {
     if (status instanceof HistoryViews.Ready ready) {
-      return Map.of(
-          "state",
-          "ready",
-          "view",
-          described(ready.view()),
-          "lagMillis",
-          ready.lagMillis(),
-          "leadMillis",
-          ready.leadMillis());
+      var view =
+          new ReplayResponse.Ready(described(ready.view()), ready.lagMillis(), ready.leadMillis());
+      return new ReplayResponse("ready", Optional.empty(), Optional.of(view), Optional.empty());
+    } else if (status instanceof HistoryViews.Running running) {
+      var entries = new ReplayResponse.Running(running.done(), running.total());
+      return new ReplayResponse(
+          "running", Optional.of(entries), Optional.empty(), Optional.empty());
     }
-    return status instanceof HistoryViews.Running running
-        ? Map.of("state", "running", "done", running.done(), "total", running.total())
-        : Map.of("state", "failed", "reason", ((HistoryViews.Failed) status).reason());
+    String reason = ((HistoryViews.Failed) status).reason();
+    return new ReplayResponse("failed", Optional.empty(), Optional.empty(), Optional.of(reason));
   }
 
   private static String backup(ApiExchange call) {
@@ -156,34 +172,29 @@ public final class BackupHandler {
     return Duration.ofMillis(AdminParameters.number(call, "millis", WriteHolds.LONGEST.toMillis()));
   }
 
-  private static Map<String, Object> described(BackupView view) {
-    Position position = view.position();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("view", view.id());
-    fields.put("group", view.group());
-    fields.put("index", position.index());
-    fields.put("term", position.term());
-    fields.put("revision", position.revision());
-    fields.put("clockMillis", position.clockMillis());
-    fields.put("firstSlot", view.slots().from());
-    fields.put("endSlot", view.slots().to());
-    fields.put("hashTags", view.rule().hashTags());
-    if (!view.rule().pins().isEmpty()) {
-      Map<String, Integer> pins = new TreeMap<>();
-      view.rule().pins().forEach((database, slot) -> pins.put(database.toString(), slot));
-      fields.put("pins", pins);
-    }
-    fields.put("redisAlone", view.redisAlone());
-    if (view.libraries()) {
-      fields.put("libraries", true);
-    }
-    fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
-    return fields;
+  private static ViewResponse described(BackupView view) {
+    return described(view, Optional.empty());
   }
 
-  private static Reply json(Object value) {
-    Bytes json = Bytes.wrap(JSON.toJSONBytes(value)).concat(Bytes.utf8("\n"));
-    return Reply.body(Outcome.OK, json, "application/json");
+  private static ViewResponse described(BackupView view, Optional<Long> items) {
+    Position position = view.position();
+    Map<String, Integer> pins = new TreeMap<>();
+    view.rule().pins().forEach((database, slot) -> pins.put(database.toString(), slot));
+    return new ViewResponse(
+        view.id(),
+        view.group(),
+        position.index(),
+        position.term(),
+        position.revision(),
+        position.clockMillis(),
+        view.slots().from(),
+        view.slots().to(),
+        view.rule().hashTags(),
+        Optional.of(pins).filter(all -> !all.isEmpty()),
+        view.redisAlone(),
+        Optional.of(view.libraries()).filter(has -> has),
+        view.restore().map(Bytes::toHex).orElse(""),
+        items);
   }
 
   /** The cursor is sent as the body: it may be too large for a request line. */

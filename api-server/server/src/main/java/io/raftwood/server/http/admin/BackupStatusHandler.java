@@ -9,10 +9,10 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.BackupStatusResponse;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Shows and updates the status of scheduled backups. Runs on I/O threads. */
@@ -42,15 +42,13 @@ public record BackupStatusHandler(BackupStatusStore store, LongReads reads) {
   }
 
   private static Reply reply(BackupStatus status) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    if (status.completedMillis() > 0) {
-      fields.put("completed", Instant.ofEpochMilli(status.completedMillis()).toString());
-    }
     long due = status.dueMillis();
-    if (due > 0) {
-      fields.put("due", Instant.ofEpochMilli(due).toString());
-    }
-    fields.put("overdue", due > 0 && due < System.currentTimeMillis());
-    return AdminHandler.json(fields);
+    boolean overdue = due > 0 && due < System.currentTimeMillis();
+    return AdminHandler.json(
+        new BackupStatusResponse(time(status.completedMillis()), time(due), overdue));
+  }
+
+  private static Optional<String> time(long millis) {
+    return millis > 0 ? Optional.of(Instant.ofEpochMilli(millis).toString()) : Optional.empty();
   }
 }

@@ -1,16 +1,14 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.admin.CacheAdmin;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.CacheResetResponse;
+import io.raftwood.server.response.CacheResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** {@code admin/cache}: the cache's epoch, and this node's part in a reset. Runs on I/O threads. */
@@ -28,10 +26,7 @@ public final class CacheResetHandler {
   }
 
   private void show(ApiExchange call) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("epoch", cache.epoch());
-    cache.leader().ifPresent(leader -> fields.put("leader", leader));
-    call.respond(json(fields));
+    call.respond(AdminHandler.compactJson(new CacheResponse(cache.epoch(), cache.leader())));
   }
 
   private void reset(ApiExchange call) {
@@ -40,12 +35,8 @@ public final class CacheResetHandler {
     if (obstacle.isPresent()) {
       call.respond(Reply.of(Outcome.CHANGE_REFUSED, obstacle.get()));
     } else {
-      call.respondWhen(cache.reset(epoch), emptied -> json(Map.of("emptied", emptied)));
+      call.respondWhen(
+          cache.reset(epoch), emptied -> AdminHandler.compactJson(new CacheResetResponse(emptied)));
     }
-  }
-
-  private static Reply json(Map<String, Object> fields) {
-    Bytes text = Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n"));
-    return Reply.body(Outcome.OK, text, "application/json");
   }
 }

@@ -3,17 +3,16 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
-import io.raftwood.cluster.GroupPreference;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.ChangeResponse;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -134,16 +133,7 @@ public final class ChangeHandler {
             admin
                 .growth()
                 .apply(newest -> new SlotTableMap(newest).targets(table), call.deadline())
-                .thenApply(
-                    survey ->
-                        AdminHandler.json(
-                            Map.of(
-                                "epoch",
-                                survey.map().epoch(),
-                                "groups",
-                                List.of(),
-                                "growing",
-                                true)));
+                .thenApply(survey -> growing(survey.map().epoch()));
         call.respondWhen(GrowthHandler.orRefusal(grown, Outcome.INVALID_TABLE), reply -> reply);
       } else {
         make(call, new NodeChange.Table(groups.firsts(table)));
@@ -170,20 +160,19 @@ public final class ChangeHandler {
     }
   }
 
-  private static Reply made(NodeChangeResult response) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("epoch", response.epoch());
-    fields.put("groups", response.groups().stream().map(ChangeHandler::fields).toList());
-    if (!response.message().isEmpty()) {
-      fields.put("warning", response.message());
-    }
-    return AdminHandler.json(fields);
+  private static Reply made(NodeChangeResult result) {
+    return AdminHandler.json(
+        new ChangeResponse(
+            result.epoch(),
+            result.groups().stream()
+                .map(group -> new ChangeResponse.Group(group.group(), group.voters()))
+                .toList(),
+            Optional.of(result.message()).filter(warning -> !warning.isEmpty()),
+            Optional.empty()));
   }
 
-  private static Map<String, Object> fields(GroupPreference group) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", group.group());
-    fields.put("voters", group.voters());
-    return fields;
+  private static Reply growing(long epoch) {
+    return AdminHandler.json(
+        new ChangeResponse(epoch, List.of(), Optional.empty(), Optional.of(true)));
   }
 }

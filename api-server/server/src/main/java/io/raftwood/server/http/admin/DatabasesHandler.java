@@ -16,7 +16,9 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.DatabasesResponse;
+import io.raftwood.server.response.DatabasesResponse.Database;
+import io.raftwood.server.response.DatabasesResponse.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,42 +133,33 @@ public record DatabasesHandler(ClusterAdmin admin) {
   }
 
   private static Reply json(Census census, List<DatabaseLimit> limits) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(
-        "databases",
-        IntStream.range(0, KvLimits.DATABASES)
-            .filter(
-                database ->
-                    database == 0
-                        || limits.get(database).isSet()
-                        || !census.of(database).isEmpty()
-                        || census.homeOf(database).isPresent())
-            .mapToObj(database -> fields(census, database, limits.get(database)))
-            .toList());
-    fields.put("unavailable", census.unavailable());
-    fields.putAll(HashTagsHandler.progress(census.map().sharding().ruleChange(), true));
-    return AdminHandler.json(fields);
+    return AdminHandler.json(
+        new DatabasesResponse(
+            IntStream.range(0, KvLimits.DATABASES)
+                .filter(
+                    database ->
+                        database == 0
+                            || limits.get(database).isSet()
+                            || !census.of(database).isEmpty()
+                            || census.homeOf(database).isPresent())
+                .mapToObj(database -> listed(census, database, limits.get(database)))
+                .toList(),
+            census.unavailable(),
+            HashTagsHandler.progress(census.map().sharding().ruleChange(), true)));
   }
 
-  private static Map<String, Object> fields(Census census, int database, DatabaseLimit limit) {
+  private static Database listed(Census census, int database, DatabaseLimit limit) {
     List<DatabaseUsage> parts = census.of(database);
-    Map<String, Object> fields = sums("database", database, parts);
-    fields.put("limit", limit.bytes());
-    fields.put("policy", limit.policy().token());
     OptionalInt pin = census.map().sharding().rule().pinOf(database);
-    fields.put("pinned", pin.isPresent());
-    pin.ifPresent(slot -> fields.put("slot", slot));
-    census.homeOf(database).ifPresent(group -> fields.put("group", group.name()));
-    fields.put(
-        "groups", parts.stream().map(part -> sums("group", part.group(), List.of(part))).toList());
-    return fields;
-  }
-
-  private static Map<String, Object> sums(String name, Object value, List<DatabaseUsage> parts) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(name, value);
-    fields.put("keys", parts.stream().mapToLong(DatabaseUsage::keys).sum());
-    fields.put("bytes", parts.stream().mapToLong(DatabaseUsage::bytes).sum());
-    return fields;
+    return new Database(
+        database,
+        parts.stream().mapToLong(DatabaseUsage::keys).sum(),
+        parts.stream().mapToLong(DatabaseUsage::bytes).sum(),
+        limit.bytes(),
+        limit.policy().token(),
+        pin.isPresent(),
+        pin.stream().boxed().findAny(),
+        census.homeOf(database).map(group -> group.name()),
+        parts.stream().map(part -> new Part(part.group(), part.keys(), part.bytes())).toList());
   }
 }

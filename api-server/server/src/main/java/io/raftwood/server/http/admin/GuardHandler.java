@@ -1,7 +1,6 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
-import io.raftwood.cluster.growth.SeenRequest;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.kv.KvLimits;
@@ -10,9 +9,8 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.GuardResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,21 +45,12 @@ public record GuardHandler(ClusterAdmin admin) {
 
   private static Reply status(Survey survey) {
     SplitGuard guard = survey.guard();
-    List<SeenRequest> requests = guard.all(survey.map().sharding().rule());
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("observedSeconds", guard.observed().toSeconds());
-    fields.put("complete", guard.failure().isEmpty());
-    fields.put("requests", requests.stream().map(GuardHandler::json).toList());
-    guard.warning().ifPresent(warning -> fields.put("warning", warning));
-    survey.hashTagsWarning().ifPresent(warning -> fields.put("hashTagsWarning", warning));
-    return AdminHandler.json(fields);
-  }
-
-  private static Map<String, Object> json(SeenRequest seen) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("command", seen.command());
-    fields.put("databases", seen.databases());
-    fields.put("count", seen.count());
-    return fields;
+    return AdminHandler.json(
+        new GuardResponse(
+            guard.observed().toSeconds(),
+            guard.failure().isEmpty(),
+            guard.all(survey.map().sharding().rule()),
+            guard.warning(),
+            survey.hashTagsWarning()));
   }
 }

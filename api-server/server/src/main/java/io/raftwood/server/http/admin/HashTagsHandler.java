@@ -9,9 +9,10 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.HashTagsResponse;
+import io.raftwood.server.response.RuleProgress;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /** {@code admin/hash-tags}: shows and switches the use of hash tags. Runs on I/O threads. */
 public record HashTagsHandler(ClusterAdmin admin) {
@@ -41,22 +42,16 @@ public record HashTagsHandler(ClusterAdmin admin) {
   }
 
   private static Reply json(Sharding sharding) {
-
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("enabled", sharding.rule().hashTags());
-    fields.putAll(progress(sharding.ruleChange(), false));
-    return AdminHandler.json(fields);
+    return AdminHandler.json(
+        new HashTagsResponse(sharding.rule().hashTags(), progress(sharding.ruleChange(), false)));
   }
 
   /** How far the last change of the pins has come, or that of the hash tags. */
-  static Map<String, Object> progress(RuleChange change, boolean ofPins) {
+  static RuleProgress progress(RuleChange change, boolean ofPins) {
     boolean meant = change.pins().isPresent() == ofPins;
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("changing", meant && change.isInProgress());
-    fields.put("version", change.version());
-    if (meant && !change.obstacle().isEmpty()) {
-      fields.put("obstacle", change.obstacle());
-    }
-    return fields;
+    return new RuleProgress(
+        meant && change.isInProgress(),
+        change.version(),
+        Optional.of(change.obstacle()).filter(why -> meant && !why.isEmpty()));
   }
 }

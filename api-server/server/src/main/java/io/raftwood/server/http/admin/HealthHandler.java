@@ -13,7 +13,7 @@ import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.response.HealthResponse;
-import io.raftwood.server.response.NodeIdentity;
+import io.raftwood.server.response.NodeLocation;
 import io.raftwood.server.response.NodeVitals;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class HealthHandler {
     // The responding node is up, however old its last report is.
     boolean isSelf = node.name().equals(admin.controls().node());
     return new HealthResponse.Node(
-        NodeIdentity.of(node),
+        NodeLocation.of(node),
         node.standing().token(),
         isSelf ? "up" : AdminHandler.state(node, vitals),
         health.groups().stream()

@@ -6,9 +6,7 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** {@code admin/level}: the cluster's feature level, and its raise. Runs on I/O threads. */
@@ -26,7 +24,7 @@ public final class LevelHandler {
             "GET",
             "admin/level",
             OutcomeGroup.ADMIN,
-            call -> call.respondWhen(levels.look(), LevelHandler::json)),
+            call -> call.respondWhen(levels.look(), AdminHandler::json)),
         Route.only(
             "POST",
             "admin/level/raise",
@@ -35,28 +33,14 @@ public final class LevelHandler {
   }
 
   private static Reply raised(LevelReport report) {
-    return report.ready() ? json(report) : Reply.of(Outcome.CHANGE_REFUSED, obstacles(report));
+    return report.ready()
+        ? AdminHandler.json(report)
+        : Reply.of(Outcome.CHANGE_REFUSED, obstacles(report));
   }
 
   private static String obstacles(LevelReport report) {
     return report.nodes().stream()
         .flatMap(node -> node.obstacle().map(why -> node.name() + ": " + why).stream())
         .collect(Collectors.joining("; "));
-  }
-
-  private static Reply json(LevelReport report) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("level", report.level());
-    fields.put("newest", report.newest());
-    fields.put("nodes", report.nodes().stream().map(LevelHandler::fields).toList());
-    return AdminHandler.json(fields);
-  }
-
-  private static Map<String, Object> fields(LevelReport.Node node) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", node.name());
-    fields.put("newest", node.newest());
-    node.obstacle().ifPresent(why -> fields.put("obstacle", why));
-    return fields;
   }
 }

@@ -5,13 +5,14 @@ import io.raftwood.admin.NodeSample.Election;
 import io.raftwood.admin.NodeSample.Gauges;
 import io.raftwood.admin.NodeSample.Traffic;
 import io.raftwood.raft.Slot;
+import io.raftwood.server.response.HistoryResponse;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The nodes' samples as time series of the cluster. A value that is not known is null.
+ * The nodes' samples as time series of the cluster.
  *
  * @param start when the first point ends, in seconds since 1970
  * @param step seconds between points
@@ -50,60 +51,63 @@ record MetricSeries(long start, long step, List<List<NodeSample>> points) {
     return new MetricSeries(start, step, points);
   }
 
-  /** The members of the response. */
-  Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("start", start);
-    fields.put("step", step);
-    fields.put("httpPerSecond", series(point -> rate(point, Traffic::http)));
-    fields.put("redisPerSecond", series(point -> rate(point, Traffic::redis)));
-    fields.put("failedPerSecond", series(point -> rate(point, Traffic::failed)));
-    fields.put("rejectedPerSecond", series(point -> rate(point, Traffic::rejected)));
-    fields.put("p50Millis", series(point -> percentile(point, 0.5)));
-    fields.put("p99Millis", series(point -> percentile(point, 0.99)));
-    fields.put("keys", series(MetricSeries::keys));
-    fields.put("httpConnections", series(point -> sum(newest(point), Gauges::httpConnections)));
-    fields.put("redisConnections", series(point -> sum(newest(point), Gauges::redisConnections)));
-    fields.put("lagEntries", highestByNode(Gauges::lag));
-    fields.put("dataBytes", highestByNode(Gauges::dataBytes));
-    fields.put("elections", elections());
-    return fields;
+  /** A value that is not known is empty. */
+  HistoryResponse response() {
+    return new HistoryResponse(
+        start,
+        step,
+        series(point -> rate(point, Traffic::http)),
+        series(point -> rate(point, Traffic::redis)),
+        series(point -> rate(point, Traffic::failed)),
+        series(point -> rate(point, Traffic::rejected)),
+        series(point -> percentile(point, 0.5)),
+        series(point -> percentile(point, 0.99)),
+        series(MetricSeries::keys),
+        series(point -> sum(newest(point), Gauges::httpConnections)),
+        series(point -> sum(newest(point), Gauges::redisConnections)),
+        highestByNode(Gauges::lag),
+        highestByNode(Gauges::dataBytes),
+        elections());
   }
 
-  private List<Number> series(Function<List<NodeSample>, Number> value) {
-    return points.stream().map(point -> point.isEmpty() ? null : value.apply(point)).toList();
+  /** {@code value} returns null if it is not known. */
+  private <T> List<Optional<T>> series(Function<List<NodeSample>, T> value) {
+    return points.stream()
+        .map(point -> Optional.of(point).filter(samples -> !samples.isEmpty()).map(value))
+        .toList();
   }
 
-  private Map<String, Number[]> highestByNode(ToLongFunction<Gauges> gauge) {
-    Map<String, Number[]> nodes = new TreeMap<>();
-    for (int i = 0; i < points.size(); i++) {
-      for (NodeSample sample : points.get(i)) {
-        Number[] series = nodes.computeIfAbsent(sample.node(), node -> new Number[points.size()]);
-        long before = series[i] == null ? 0 : series[i].longValue();
-        series[i] = Math.max(before, gauge.applyAsLong(sample.gauges()));
-      }
+  private Map<String, List<Optional<Long>>> highestByNode(ToLongFunction<Gauges> gauge) {
+    Map<String, List<Optional<Long>>> nodes = new TreeMap<>();
+    for (NodeSample sample : points.stream().flatMap(List::stream).toList()) {
+      nodes.computeIfAbsent(sample.node(), node -> series(point -> highest(point, node, gauge)));
     }
     return nodes;
   }
 
-  private List<Map<String, Object>> elections() {
-    List<Map<String, Object>> all = new ArrayList<>();
+  private static Long highest(List<NodeSample> point, String node, ToLongFunction<Gauges> gauge) {
+    return point.stream()
+        .filter(sample -> sample.node().equals(node))
+        .map(sample -> Math.max(0, gauge.applyAsLong(sample.gauges())))
+        .max(Long::compare)
+        .orElse(null);
+  }
+
+  private List<HistoryResponse.Election> elections() {
+    List<HistoryResponse.Election> all = new ArrayList<>();
     for (NodeSample sample : points.stream().flatMap(List::stream).toList()) {
       for (Election election : sample.elections()) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("time", election.second());
-        fields.put("group", election.group());
-        fields.put("term", election.term());
-        fields.put("leader", sample.node());
-        all.add(fields);
+        all.add(
+            new HistoryResponse.Election(
+                election.second(), election.group(), election.term(), sample.node()));
       }
     }
-    all.sort(Comparator.comparing(fields -> (Long) fields.get("time")));
+    all.sort(Comparator.comparingLong(HistoryResponse.Election::time));
     return all.subList(Math.max(0, all.size() - POINTS), all.size());
   }
 
   /** The sum over the nodes, averaged over the point's steps. */
-  private static Number rate(List<NodeSample> point, ToLongFunction<Traffic> count) {
+  private static double rate(List<NodeSample> point, ToLongFunction<Traffic> count) {
     double sum = 0;
     for (NodeSample sample : point) {
       sum += count.applyAsLong(sample.traffic()) * MILLIS_PER_SECOND / sample.traffic().millis();
@@ -112,7 +116,7 @@ record MetricSeries(long start, long step, List<List<NodeSample>> points) {
   }
 
   /** A latency percentile, interpolated within its bucket and capped at the last bound. */
-  private static Number percentile(List<NodeSample> point, double share) {
+  private static Double percentile(List<NodeSample> point, double share) {
     List<Double> bounds = NodeSample.BUCKETS;
     long[] counts = new long[bounds.size()];
     for (NodeSample sample : point) {
@@ -136,7 +140,7 @@ record MetricSeries(long start, long step, List<List<NodeSample>> points) {
   }
 
   /** The key count at the last step in which each slot had exactly one leader. */
-  private static Number keys(List<NodeSample> point) {
+  private static Long keys(List<NodeSample> point) {
     return point.stream()
         .collect(Collectors.groupingBy(NodeSample::second, TreeMap::new, Collectors.toList()))
         .descendingMap()
@@ -156,7 +160,7 @@ record MetricSeries(long start, long step, List<List<NodeSample>> points) {
     return samples.stream().map(NodeSample::gauges).mapToLong(gauge).sum();
   }
 
-  private static Number rounded(double value) {
+  private static double rounded(double value) {
     return BigDecimal.valueOf(value).round(DIGITS).doubleValue();
   }
 

@@ -1,6 +1,5 @@
 package io.raftwood.server.http.admin;
 
-import io.raftwood.admin.EffectiveSetting;
 import io.raftwood.admin.LogLevel;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.server.client.Outcome;
@@ -9,7 +8,8 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.ConfigResponse;
+import io.raftwood.server.response.LogLevelsResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,28 +48,14 @@ public final class NodeControlHandler {
             "POST", "admin/log-level", OutcomeGroup.ADMIN, call -> call.respond(change(call))));
   }
 
-  private Map<String, Object> settings() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", controls.node());
-    fields.put("settings", controls.settings().stream().map(NodeControlHandler::fields).toList());
-    return fields;
+  private ConfigResponse settings() {
+    return new ConfigResponse(controls.node(), controls.settings());
   }
 
-  private static Map<String, Object> fields(EffectiveSetting setting) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("key", setting.key());
-    fields.put("value", setting.value());
-    fields.put("origin", setting.origin());
-    return fields;
-  }
-
-  private Map<String, Object> levels() {
+  private LogLevelsResponse levels() {
     Map<String, String> levels = new TreeMap<>();
     controls.logLevels().forEach((name, level) -> levels.put(name, level.token()));
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", controls.node());
-    fields.put("levels", levels);
-    return fields;
+    return new LogLevelsResponse(controls.node(), levels);
   }
 
   private Reply change(ApiExchange call) {

@@ -2,7 +2,6 @@ package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.ReplicaReport;
-import io.raftwood.admin.SnapshotReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -17,7 +16,7 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.response.GroupResponse;
 import io.raftwood.server.response.GroupResponse.Hosts;
-import io.raftwood.server.response.NodeIdentity;
+import io.raftwood.server.response.NodeLocation;
 import io.raftwood.server.response.NodeResponse;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,7 +77,7 @@ public final class PlacementHandler {
 
   private NodeResponse node(ClusterMap map, NodeRecord node, List<ReplicaReport> replicas) {
     return new NodeResponse(
-        NodeIdentity.of(node),
+        NodeLocation.of(node),
         node.raft().toString(),
         node.standing().token(),
         AdminHandler.time(node.certificatesFrom()),
@@ -171,21 +170,6 @@ public final class PlacementHandler {
     snapshots.serve(
         call,
         group.orElse(""),
-        progress ->
-            admin
-                .snapshot(group, progress)
-                .thenApply(
-                    reports ->
-                        AdminHandler.json(
-                            reports.stream().map(PlacementHandler::fields).toList())));
-  }
-
-  private static Map<String, Object> fields(SnapshotReport report) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("group", report.group());
-    fields.put("node", report.node());
-    fields.put("done", report.done());
-    fields.put("detail", report.detail());
-    return fields;
+        progress -> admin.snapshot(group, progress).thenApply(AdminHandler::json));
   }
 }

@@ -1,9 +1,7 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeSample;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -46,7 +44,6 @@ public final class RecentMetricsHandler {
   }
 
   private Reply reply(long seconds) {
-    String text = JSON.toJSONString(MetricSeries.of(admin.samples(), seconds).fields());
-    return Reply.body(Outcome.OK, Bytes.utf8(text + "\n"), "application/json");
+    return AdminHandler.compactJson(MetricSeries.of(admin.samples(), seconds).response());
   }
 }

@@ -1,14 +1,11 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreCommand;
 import io.raftwood.backup.RestoreResult;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.backup.RestoreStore;
-import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabaseItem;
@@ -29,8 +26,9 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.ImportResponse;
+import io.raftwood.server.response.ImportResponse.Unstored;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -212,9 +210,18 @@ public final class RestoreHandler {
     }
   }
 
-  private static JSONObject json(Unstored one) {
-    return JSONObject.of(
-        "digest", HexFormat.of().toHexDigits(one.digest()), "deferred", one.deferred());
+  private static ImportResponse counts(RestoreResult result) {
+    List<Unstored> unstored =
+        result.unstored().stream()
+            .map(one -> new Unstored(HexFormat.of().toHexDigits(one.digest()), one.deferred()))
+            .toList();
+    return new ImportResponse(
+        result.written(),
+        result.kept(),
+        result.expired(),
+        result.refused(),
+        Optional.of(result.replaced()).filter(count -> count > 0),
+        Optional.of(unstored).filter(all -> !all.isEmpty()));
   }
 
   private static Reply reply(RestoreResult result) {
@@ -224,19 +231,7 @@ public final class RestoreHandler {
       case NOT_UNDER_WAY:
         return Reply.of(Outcome.NO_SUCH_RESTORE);
       default:
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("written", result.written());
-        fields.put("kept", result.kept());
-        fields.put("expired", result.expired());
-        fields.put("refused", result.refused());
-        if (result.replaced() > 0) {
-          fields.put("replaced", result.replaced());
-        }
-        if (!result.unstored().isEmpty()) {
-          fields.put("unstored", result.unstored().stream().map(RestoreHandler::json).toList());
-        }
-        Bytes json = Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n"));
-        return Reply.body(Outcome.OK, json, "application/json");
+        return AdminHandler.compactJson(counts(result));
     }
   }
 }

@@ -6,10 +6,10 @@ import io.raftwood.server.client.SlowRequest;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.SlowLogResponse;
 import io.raftwood.top.Subject;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /** {@code admin/slowlog}: the slow log of this node only. Runs on I/O threads. */
 public final class SlowLogHandler {
@@ -29,30 +29,25 @@ public final class SlowLogHandler {
   }
 
   private Reply requests() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("node", controls.node());
-    fields.put("thresholdMillis", slow.threshold().toMillis());
-    fields.put("total", slow.total());
-    fields.put("requests", slow.newestFirst().stream().map(SlowLogHandler::fields).toList());
-    return AdminHandler.json(fields);
+    return AdminHandler.json(
+        new SlowLogResponse(
+            controls.node(),
+            slow.threshold().toMillis(),
+            slow.total(),
+            slow.newestFirst().stream().map(SlowLogHandler::listed).toList()));
   }
 
-  private static Map<String, Object> fields(SlowRequest request) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("began", request.began().toString());
-    fields.put("id", request.id());
-    fields.put("operation", request.operation());
-    fields.put("target", request.target());
-    fields.put("client", request.client());
-    if (!request.from().user().isEmpty()) {
-      fields.put("user", request.from().user());
-    }
-    if (request.from().database() != Subject.NO_DATABASE) {
-      fields.put("database", request.from().database());
-    }
-    fields.put("outcome", request.outcome());
-    fields.put("answerMillis", request.replyMillis());
-    fields.put("totalMillis", request.totalMillis());
-    return fields;
+  private static SlowLogResponse.Request listed(SlowRequest request) {
+    return new SlowLogResponse.Request(
+        request.began().toString(),
+        request.id(),
+        request.operation(),
+        request.target(),
+        request.client(),
+        Optional.of(request.from().user()).filter(user -> !user.isEmpty()),
+        Optional.of(request.from().database()).filter(number -> number != Subject.NO_DATABASE),
+        request.outcome(),
+        request.replyMillis(),
+        request.totalMillis());
   }
 }

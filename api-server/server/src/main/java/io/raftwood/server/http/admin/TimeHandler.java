@@ -5,9 +5,9 @@ import io.raftwood.admin.TimeAdmin.GroupTime;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.TimeResponse;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * {@code admin/time}: the lag or lead of replicated time, and the step over a lag. Runs on I/O
@@ -35,23 +35,18 @@ public final class TimeHandler {
   }
 
   private static Reply json(List<GroupTime> groups, boolean counted) {
-    List<Map<String, Object>> all = groups.stream().map(group -> fields(group, counted)).toList();
-    return AdminHandler.json(all);
+    return AdminHandler.json(groups.stream().map(group -> listed(group, counted)).toList());
   }
 
-  private static Map<String, Object> fields(GroupTime group, boolean counted) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("group", group.group());
-    if (!group.failure().isEmpty()) {
-      fields.put("failure", group.failure());
-      return fields;
-    }
-    fields.put("lagMillis", group.lagMillis());
-    if (counted) {
-      group.leadMillis().ifPresent(lead -> fields.put("leadMillis", lead));
-      fields.put("ending", group.ending());
-      fields.put("endingExact", group.endingExact());
-    }
-    return fields;
+  private static TimeResponse listed(GroupTime group, boolean counted) {
+    Optional<GroupTime> known = Optional.of(group).filter(one -> one.failure().isEmpty());
+    Optional<GroupTime> count = known.filter(one -> counted);
+    return new TimeResponse(
+        group.group(),
+        Optional.of(group.failure()).filter(why -> !why.isEmpty()),
+        known.map(GroupTime::lagMillis),
+        count.flatMap(one -> one.leadMillis().stream().boxed().findAny()),
+        count.map(GroupTime::ending),
+        count.map(GroupTime::endingExact));
   }
 }

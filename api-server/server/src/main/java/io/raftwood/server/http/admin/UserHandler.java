@@ -27,14 +27,14 @@ import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.response.UserResponse;
+import io.raftwood.server.response.UserRights;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -85,34 +85,24 @@ public final class UserHandler {
   }
 
   private static Reply listing(Users known, Iterator<PasswordUse> uses) {
-    List<Map<String, Object>> users = new ArrayList<>();
+    List<UserResponse> users = new ArrayList<>();
     for (UserRecord user : known.list()) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("name", user.name());
-      putRights(user, fields);
-      user.oldPassword().ifPresent(hash -> fields.put("oldPassword", shown(uses.next())));
-      users.add(fields);
+      users.add(
+          new UserResponse(
+              user.name(), rights(user), user.oldPassword().map(hash -> shown(uses.next()))));
     }
     return AdminHandler.json(users);
   }
 
-  private static Map<String, Object> shown(PasswordUse use) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("connections", use.connections());
-    use.idleSeconds().ifPresent(seconds -> fields.put("idleSeconds", seconds));
-    fields.put("unreachable", use.unreachable());
-    return fields;
+  private static UserResponse.OldPassword shown(PasswordUse use) {
+    return new UserResponse.OldPassword(use.connections(), use.idleSeconds(), use.unreachable());
   }
 
-  /** Adds the roles, and the databases and channels unless the user has all. */
-  static void putRights(UserRecord user, Map<String, Object> fields) {
-    fields.put("roles", user.roles().stream().map(Role::token).toList());
-    if (!user.databases().isAll()) {
-      fields.put(DATABASES, user.databases().numbers());
-    }
-    if (!user.channels().isAll()) {
-      fields.put(CHANNELS, user.channels().texts());
-    }
+  static UserRights rights(UserRecord user) {
+    return new UserRights(
+        user.roles().stream().map(Role::token).toList(),
+        Optional.of(user.databases()).filter(some -> !some.isAll()).map(DatabaseSet::numbers),
+        Optional.of(user.channels()).filter(some -> !some.isAll()).map(ChannelSet::texts));
   }
 
   private void put(ApiExchange call) {

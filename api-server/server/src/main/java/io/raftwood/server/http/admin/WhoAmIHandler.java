@@ -1,7 +1,5 @@
 package io.raftwood.server.http.admin;
 
-import com.alibaba.fastjson2.JSON;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.server.client.Outcome;
@@ -11,15 +9,17 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import java.util.LinkedHashMap;
+import io.raftwood.server.response.UserRights;
+import io.raftwood.server.response.WhoAmIResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code whoami}: the caller's name, roles and databases. Runs on I/O threads. */
 public final class WhoAmIHandler {
-  private static final String JSON_TYPE = "application/json";
+  private static final UserRights ALL =
+      new UserRights(
+          Stream.of(Role.values()).map(Role::token).toList(), Optional.empty(), Optional.empty());
 
   private final Authentication authentication;
 
@@ -39,15 +39,10 @@ public final class WhoAmIHandler {
   }
 
   private Reply reply(Optional<UserRecord> user) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("authentication", authentication.on());
-    if (user.isPresent()) {
-      fields.put("user", user.get().name());
-      UserHandler.putRights(user.get(), fields);
-    } else {
-      fields.put("roles", Stream.of(Role.values()).map(Role::token).toList());
-    }
-    return Reply.body(
-        Outcome.OK, Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n")), JSON_TYPE);
+    return AdminHandler.compactJson(
+        new WhoAmIResponse(
+            authentication.on(),
+            user.map(UserRecord::name),
+            user.map(UserHandler::rights).orElse(ALL)));
   }
 }

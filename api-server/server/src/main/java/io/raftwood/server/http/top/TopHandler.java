@@ -1,13 +1,13 @@
 package io.raftwood.server.http.top;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.DatabaseSet;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
@@ -15,6 +15,10 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.redis.RedisKeysHandler;
+import io.raftwood.server.response.KeySizesResponse;
+import io.raftwood.server.response.KeySizesResponse.Key;
+import io.raftwood.server.response.KeySizesResponse.Prefix;
+import io.raftwood.server.response.TopResponse;
 import io.raftwood.top.ClusterTop;
 import io.raftwood.top.Cost;
 import io.raftwood.top.CostTable;
@@ -22,11 +26,12 @@ import io.raftwood.top.RequestSampler;
 import io.raftwood.top.SizeTable;
 import io.raftwood.top.Subject;
 import io.raftwood.top.Subject.Kind;
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** {@code admin/top} and {@code admin/sizes}. Both show keys of all databases. */
@@ -70,28 +75,30 @@ public final class TopHandler {
   }
 
   private static Reply rankings(ClusterTop.Report report, long seconds, Cost.Measure measure) {
-    JsonWriter json = new JsonWriter().put("seconds", seconds);
-    for (Kind kind : List.of(Kind.NODE, Kind.API, Kind.DATABASE, Kind.USER, Kind.KEY)) {
-      json.put(
-          token(kind) + "s",
-          report.costs().ranking(kind, measure, SHOWN).stream().map(TopHandler::cost).toList());
-    }
-    List<JsonWriter> missing = new ArrayList<>();
-    report
-        .missing()
-        .forEach(
-            (node, reason) ->
-                missing.add(new JsonWriter().put("node", node).put("reason", reason)));
-    return reply(json.put("missing", missing));
+    Function<Kind, List<TopResponse.Row>> rows =
+        kind ->
+            report.costs().ranking(kind, measure, SHOWN).stream().map(TopHandler::cost).toList();
+    return AdminHandler.compactJson(
+        new TopResponse(
+            seconds,
+            rows.apply(Kind.NODE),
+            rows.apply(Kind.API),
+            rows.apply(Kind.DATABASE),
+            rows.apply(Kind.USER),
+            rows.apply(Kind.KEY),
+            report.missing().entrySet().stream()
+                .map(node -> new TopResponse.Missing(node.getKey(), node.getValue()))
+                .toList()));
   }
 
-  private static JsonWriter cost(CostTable.Row row) {
-    return subject(row.subject())
-        .put("kind", token(row.subject().kind()))
-        .put("requests", row.cost().requests())
-        .put("bytesIn", row.cost().bytesIn())
-        .put("bytesOut", row.cost().bytesOut())
-        .put("micros", TimeUnit.NANOSECONDS.toMicros(row.cost().nanos()));
+  private static TopResponse.Row cost(CostTable.Row row) {
+    return new TopResponse.Row(
+        subject(row.subject()),
+        token(row.subject().kind()),
+        row.cost().requests(),
+        row.cost().bytesIn(),
+        row.cost().bytesOut(),
+        TimeUnit.NANOSECONDS.toMicros(row.cost().nanos()));
   }
 
   private void sizes(ApiExchange call) {
@@ -111,41 +118,35 @@ public final class TopHandler {
 
   private static Reply progress(SizeScan scan) {
     SizeTable table = scan.table();
-    return reply(
-        new JsonWriter()
-            .literal("done", Boolean.toString(scan.isDone()))
-            .put("keys", table.keys())
-            .put("bytes", table.bytes())
-            .put("unmeasured", scan.unmeasured())
-            .literal("pruned", Boolean.toString(table.isPruned()))
-            .put(
-                "prefixes",
-                table.largestFolders().stream()
-                    .map(row -> size(row).put("keys", row.keys()))
-                    .toList())
-            .put("largest", table.largestKeys().stream().map(TopHandler::size).toList()));
+    return AdminHandler.compactJson(
+        new KeySizesResponse(
+            scan.isDone(),
+            table.keys(),
+            table.bytes(),
+            scan.unmeasured(),
+            table.isPruned(),
+            table.largestFolders().stream()
+                .map(row -> new Prefix(subject(row.subject()), row.bytes(), row.keys()))
+                .toList(),
+            table.largestKeys().stream()
+                .map(row -> new Key(subject(row.subject()), row.bytes()))
+                .toList()));
   }
 
-  private static JsonWriter size(SizeTable.Row row) {
-    return subject(row.subject()).put("bytes", row.bytes());
-  }
-
-  private static JsonWriter subject(Subject subject) {
-    JsonWriter json = new JsonWriter();
-    if (subject.database() != Subject.NO_DATABASE) {
-      json.put("database", subject.database());
-    }
-    if (subject.kind() != Kind.DATABASE) {
-      json.put("name", subject.name());
-    }
-    return subject.mayBeCut() ? json.literal("cut", "true") : json;
+  private static TopResponse.Subject subject(Subject subject) {
+    Optional<Bytes> name =
+        Optional.of(subject.name()).filter(any -> subject.kind() != Kind.DATABASE);
+    boolean isText = subject.name().isUtf8(0, subject.name().length());
+    return new TopResponse.Subject(
+        Optional.of(subject.database()).filter(number -> number != Subject.NO_DATABASE),
+        name.filter(any -> isText).map(Bytes::toUtf8),
+        name.filter(any -> !isText)
+            .map(Bytes::unsafeArray)
+            .map(Base64.getEncoder()::encodeToString),
+        Optional.of(subject.mayBeCut()).filter(cut -> cut));
   }
 
   private static String token(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static Reply reply(JsonWriter json) {
-    return Reply.body(Outcome.OK, Bytes.utf8(json + "\n"), "application/json");
   }
 }

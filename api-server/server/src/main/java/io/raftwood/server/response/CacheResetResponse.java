@@ -1,0 +1,4 @@
+package io.raftwood.server.response;
+
+/** The response of {@code /admin/cache/reset}. */
+public record CacheResetResponse(boolean emptied) {}
