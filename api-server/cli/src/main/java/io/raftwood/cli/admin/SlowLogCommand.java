@@ -1,6 +1,5 @@
 package io.raftwood.cli.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.node.TextTable;

@@ -90,7 +90,9 @@ class FormerResponsesTest {
   @Test
   void unknownMembersAreIgnoredInTablesAndPassedOnAsJson() throws IOException {
     // The members of a map are names, and so never unknown.
-    change = body -> body.replaceAll("(?<!\"(levels|groups)\":)\\{(?=\\s*\")", "{\"later\":{\"name\":[1]},");
+    change =
+        body ->
+            body.replaceAll("(?<!\"(levels|groups)\":)\\{(?=\\s*\")", "{\"later\":{\"name\":[1]},");
     assertThat(output()).isEqualTo(recorded("/output.txt"));
     for (String command : COMMANDS) {
       assertThat(run(command + " -o json").out()).as(command).contains("\"later\"");

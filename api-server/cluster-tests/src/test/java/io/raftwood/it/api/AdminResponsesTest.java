@@ -28,7 +28,24 @@ class AdminResponsesTest {
         "/admin/groups",
         "/admin/growth",
         "/admin/healing",
-        "/admin/json"
+        "/admin/json",
+        "/whoami",
+        "/metrics/history",
+        "/admin/databases",
+        "/admin/guard",
+        "/admin/hash-tags",
+        "/admin/level",
+        "/admin/time",
+        "/admin/cache",
+        "/admin/config",
+        "/admin/log-levels",
+        "/admin/slowlog",
+        "/admin/top",
+        "/admin/users",
+        "/admin/table",
+        "/admin/plan/leader/balance",
+        "/admin/backup/status",
+        "/admin/backup/history"
       })
   void respondsAsDeclared(String path) throws IOException {
     OpenApiDocument api = new OpenApiDocument(JSON.parseObject(get("/openapi.json")));

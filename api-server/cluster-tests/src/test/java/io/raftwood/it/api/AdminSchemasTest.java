@@ -1,143 +1,105 @@
 package io.raftwood.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.json.Inline;
-import io.raftwood.server.response.GroupResponse;
-import io.raftwood.server.response.GrowthResponse;
-import io.raftwood.server.response.HealingResponse;
-import io.raftwood.server.response.HealthResponse;
-import io.raftwood.server.response.JsonSwitchResponse;
-import io.raftwood.server.response.NodeResponse;
-import io.raftwood.server.response.StatusResponse;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Checkout;
+import io.raftwood.fixtures.GeneratedPage;
+import io.raftwood.json.RecordJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The schemas of the admin API declare exactly the members of its records. */
+/**
+ * The schemas and the page of the admin API are those of its records, and the records are those of
+ * the last release, as {@code api-server/test/former/record-responses} recorded its responses.
+ */
 class AdminSchemasTest {
-  private static final Map<Type, String> TYPES =
-      Map.of(
-          String.class, "string",
-          boolean.class, "boolean",
-          Boolean.class, "boolean",
-          int.class, "integer",
-          Integer.class, "integer",
-          long.class, "integer int64",
-          Long.class, "integer int64",
-          Double.class, "number");
+  private static final String DOCUMENT =
+      "api-server/server/src/main/resources/io/raftwood/server/http/console/openapi.json";
+  private static final Path RECORDINGS =
+      Checkout.path("api-server/cli/src/test/resources/io/raftwood/cli/admin/former/f0170776");
 
-  private final OpenApiDocument api =
-      new OpenApiDocument(
-          JSON.parseObject(
-              getClass().getResource("/io/raftwood/server/http/console/openapi.json")));
+  private static ResponseSchemas schemas;
+  private static OpenApiDocument api;
+
+  @BeforeAll
+  static void generate() throws Exception {
+    schemas = new ResponseSchemas(Files.readString(Checkout.path(DOCUMENT)));
+    api = schemas.document();
+  }
 
   @Test
-  void theSchemasMatchTheRecords() {
-    compare("status", StatusResponse.class, api.response("/admin/status"));
-    compare("health", HealthResponse.class, api.response("/health"));
-    compare("healing", HealingResponse.class, api.response("/admin/healing"));
-    compare("json", JsonSwitchResponse.class, api.response("/admin/json"));
-    compare("nodes", NodeResponse.class, api.at(api.response("/admin/nodes"), "items"));
-    compare("groups", GroupResponse.class, api.at(api.response("/admin/groups"), "items"));
-    for (String path : List.of("growth", "grow", "plan/grow", "grow/cancel", "split")) {
-      compare(path, GrowthResponse.class, api.response("/admin/" + path));
+  void theDocumentHasTheSchemasOfTheRecords() throws IOException {
+    GeneratedPage.assertCurrent(DOCUMENT, schemas.text());
+  }
+
+  @Test
+  void thePageIsThatOfTheDocument() throws IOException {
+    GeneratedPage.assertCurrent("docs/reference/admin-api.md", AdminApiPage.of(api));
+  }
+
+  @Test
+  void everyMemberIsDescribed() {
+    assertThat(schemas.undescribed()).as("members without a description in openapi.json").isEmpty();
+  }
+
+  /** The schema of a record that is gone would otherwise stay. */
+  @Test
+  void everySchemaIsUsed() {
+    String text = schemas.text();
+    assertThat(api.at(api.root(), "components", "schemas").keySet())
+        .allMatch(name -> text.contains("\"#/components/schemas/" + name + "\""));
+  }
+
+  static List<String> recordings() throws IOException {
+    try (Stream<Path> files = Files.walk(RECORDINGS)) {
+      return files
+          .map(file -> RECORDINGS.relativize(file).toString())
+          .filter(file -> file.endsWith(".json"))
+          .sorted()
+          .toList();
     }
   }
 
-  @Test
-  void aDeviationFails() {
-    record More(String name, String detail, Optional<String> zone) {}
-    record Fewer(String name) {}
-    record Absent(String name, Optional<String> detail) {}
-    record Other(String name, long detail) {}
-    JSONObject alarm = api.at(api.root(), "components", "schemas", "Alarm");
-
-    assertThatThrownBy(() -> compare("$", More.class, alarm)).hasMessageContaining("members of $");
-    assertThatThrownBy(() -> compare("$", Fewer.class, alarm)).hasMessageContaining("members of $");
-    assertThatThrownBy(() -> compare("$", Absent.class, alarm)).hasMessageContaining("required in");
-    assertThatThrownBy(() -> compare("$", Other.class, alarm)).hasMessageContaining("$.detail");
-  }
-
-  /** The shared cluster has no node that is down, and does not grow. */
   @ParameterizedTest
-  @ValueSource(strings = {"health", "admin/status", "admin/nodes", "admin/groups", "admin/growth"})
-  void theResponsesOfADegradedClusterMatchTheSchemas(String path) throws Exception {
-    String recorded = "/io/raftwood/cli/admin/former/f0170776/" + path;
-    try (var body = getClass().getResourceAsStream(recorded + ".json")) {
-      api.check(path, JSON.parse(body.readAllBytes()), api.response("/" + path));
-    }
-  }
+  @MethodSource("recordings")
+  void aResponseOfTheLastReleaseFitsItsSchemaAndIsWrittenAlike(String file) throws IOException {
+    String path = "/" + file.substring(0, file.indexOf('.'));
+    String body = Files.readString(RECORDINGS.resolve(file));
+    Object json = JSON.parse(body);
+    api.check(file, json, api.response(path));
 
-  private void compare(String where, Type type, JSONObject schema) {
-    if (type instanceof ParameterizedType container) {
-      boolean isList = container.getRawType() == List.class;
-      assertThat(schema.getString("type")).as(where).isEqualTo(isList ? "array" : "object");
-      compare(
-          where + "[]",
-          element(container),
-          api.at(schema, isList ? "items" : "additionalProperties"));
-    } else if (TYPES.containsKey(type)) {
-      String width = "int64".equals(schema.getString("format")) ? " int64" : "";
-      assertThat(schema.getString("type") + width).as(where).isEqualTo(TYPES.get(type));
+    JSONObject content =
+        api.at(api.operation(path), "responses", "200", "content", "application/json");
+    Object read = read(json, content.getJSONObject("schema"));
+    Bytes written =
+        body.lines().count() > 1 ? RecordJson.write(read) : RecordJson.writeCompact(read);
+    if (path.equals("/admin/backup/replay")) {
+      // That release ordered these members differently in each process.
+      assertThat(JSON.parse(written.toUtf8())).isEqualTo(json);
     } else {
-      compareMembers(where, (Class<?>) type, schema);
+      assertThat(written.toUtf8() + "\n").isEqualTo(body);
     }
   }
 
-  private void compareMembers(String where, Class<?> record, JSONObject schema) {
-    JSONObject declared = new JSONObject();
-    Set<Object> required = new HashSet<>();
-    for (JSONObject part :
-        schema.containsKey("allOf") ? api.all(schema, "allOf") : List.of(schema)) {
-      assertThat(part.getString("type")).as(where).isEqualTo("object");
-      declared.putAll(api.at(part, "properties"));
-      required.addAll((List<?>) part.getOrDefault("required", List.of()));
+  /** Reads {@code json} into the records that {@code schema} names. */
+  private static Object read(Object json, JSONObject schema) {
+    if (schema.containsKey("oneOf")) {
+      return read(json, schema.getJSONArray("oneOf").getJSONObject(json instanceof List ? 0 : 1));
+    } else if (json instanceof List<?> items) {
+      return items.stream().map(item -> read(item, schema.getJSONObject("items"))).toList();
     }
-    Map<String, Member> members = members(record, true);
-    assertThat(declared).as("members of %s", where).containsOnlyKeys(members.keySet());
-    members.forEach(
-        (name, member) -> {
-          assertThat(required.contains(name))
-              .as("%s is required in %s", name, where)
-              .isEqualTo(member.required);
-          compare(where + "." + name, member.type, api.at(declared, name));
-        });
-  }
-
-  private record Member(Type type, boolean required) {}
-
-  private static Map<String, Member> members(Class<?> record, boolean required) {
-    Map<String, Member> members = new HashMap<>();
-    for (RecordComponent component : record.getRecordComponents()) {
-      Type type = component.getGenericType();
-      Member member =
-          component.getType() == Optional.class
-              ? new Member(element((ParameterizedType) type), false)
-              : new Member(type, required);
-      if (component.isAnnotationPresent(Inline.class)) {
-        members.putAll(members((Class<?>) member.type, member.required));
-      } else {
-        members.put(component.getName(), member);
-      }
-    }
-    return members;
-  }
-
-  private static Type element(ParameterizedType container) {
-    Type[] arguments = container.getActualTypeArguments();
-    return arguments[arguments.length - 1];
+    return schema.containsKey("additionalProperties")
+        ? json
+        : RecordJson.read(json, schemas.record(schema).orElseThrow());
   }
 }

@@ -38,11 +38,15 @@ record OpenApiDocument(JSONObject root) {
     return place;
   }
 
+  /** The first operation of {@code path}. */
+  JSONObject operation(String path) {
+    JSONObject methods = at(root, "paths", path);
+    return at(methods, methods.keySet().iterator().next());
+  }
+
   /** The schema of the successful JSON response of {@code path}, which has one method. */
   JSONObject response(String path) {
-    JSONObject methods = at(root, "paths", path);
-    String method = methods.keySet().iterator().next();
-    return at(methods, method, "responses", "200", "content", "application/json", "schema");
+    return at(operation(path), "responses", "200", "content", "application/json", "schema");
   }
 
   private JSONObject resolve(String reference) {
@@ -63,7 +67,7 @@ record OpenApiDocument(JSONObject root) {
   void check(String where, Object value, JSONObject schema) {
     assertThat(schema.keySet()).as("the schema of %s", where).isNotEmpty().isSubsetOf(KEYWORDS);
     if (schema.containsKey("oneOf")) {
-      check(where, value, variant((JSONObject) value, schema));
+      check(where, value, variant(value, schema));
     } else if (schema.containsKey("allOf")) {
       checkFields(where, (JSONObject) value, all(schema, "allOf"));
     } else if (schema.containsKey("type")) {
@@ -80,8 +84,15 @@ record OpenApiDocument(JSONObject root) {
     }
   }
 
-  private JSONObject variant(JSONObject value, JSONObject schema) {
-    String tag = value.getString(at(schema, "discriminator").getString("propertyName"));
+  private JSONObject variant(Object value, JSONObject schema) {
+    if (!schema.containsKey("discriminator")) {
+      return all(schema, "oneOf").stream()
+          .filter(one -> type(value).equals(one.getString("type")))
+          .findFirst()
+          .orElseThrow();
+    }
+    String tag =
+        ((JSONObject) value).getString(at(schema, "discriminator").getString("propertyName"));
     JSONObject variant = resolve(at(schema, "discriminator", "mapping").getString(tag));
     assertThat(all(schema, "oneOf")).contains(variant);
     return variant;
