@@ -222,16 +222,10 @@ class ConsoleInBrowserIT {
   void aConfinedUserIsOfferedItsDatabasesOnly() throws IOException {
     AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
     try (TestServer guarded = new TestServer(TestServer.settings().with(access))) {
-      guarded.admin.hasLevel(FeatureLevel.RELEASE_1_0);
       guarded.redis.callIn(2, List.of(Bytes.utf8("set"), Bytes.utf8("cart"), KEY));
       offered(guarded, "root", Role.values());
       browser.run("document.querySelector('#session input').click(); location.hash = '#/users'");
-      // A node of 1.0.0 would ignore the field, and grant all databases.
-      assertThat(browser.await("document.querySelector('[name=databases]:disabled')?.title"))
-          .contains("feature level 7");
-      guarded.admin.hasLevel(FeatureLevel.NEWEST);
-      browser.run("dispatchEvent(new Event('hashchange'))");
-      browser.await("document.querySelector('[name=databases]:enabled')");
+      browser.await("document.querySelector('[name=databases]')");
       browser.type("[name=name]", "shop");
       browser.type("[type=password]", "secret");
       browser.type("[name=databases]", "2, 5");

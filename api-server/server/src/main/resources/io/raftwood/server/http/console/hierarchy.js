@@ -1,4 +1,4 @@
-import { json, Refusal } from './api.js';
+import { json } from './api.js';
 import { clipped } from './bytes.js';
 import { button, el, failure, fill } from './dom.js';
 import { describe, sizeOf, TYPES } from './redis.js';
@@ -72,11 +72,7 @@ async function page(at, waiting, cursor, known, made = new Map()) {
       cursor = strings.cursor;
     }
   } catch (error) {
-    const early = at.by && error instanceof Refusal && error.error.startsWith('level-too-low');
-    at.parent.append(early ? el('p', { class: 'quiet' }, 'Keys are not grouped until the feature level is raised.') : failure(error));
-    if (early) {
-      await level({ ...at, by: '' });
-    }
+    at.parent.append(failure(error));
     return;
   }
   const names = ready().slice(0, STEP);

@@ -53,22 +53,16 @@ function hasRoom(items) {
 }
 
 /**
- * Gives the fields of a hash their TTLs, unless the cluster is too old to have any.
+ * Gives the fields of a hash their TTLs.
  *
  * @param {string} key
  * @param {Item[]} items
  * @param {Options} options
  */
 async function readTtls(key, items, options) {
-  try {
-    const names = items.map((item) => item.name);
-    const [ttls] = await redis([['HTTL', key, 'FIELDS', String(names.length), ...names]], options);
-    items.forEach((item, i) => (item.ttl = Number(ttls[i])));
-  } catch (error) {
-    if (!(error instanceof Error && /feature level|unknown command/.test(error.message))) {
-      throw error;
-    }
-  }
+  const names = items.map((item) => item.name);
+  const [ttls] = await redis([['HTTL', key, 'FIELDS', String(names.length), ...names]], options);
+  items.forEach((item, i) => (item.ttl = Number(ttls[i])));
 }
 
 /**

@@ -5,9 +5,6 @@ import { howToChange } from './screen.js';
 
 const DAY_MILLIS = 86_400_000;
 
-/** Below this feature level a request may reach a node that ignores `databases`, and grants all. */
-const DATABASES_LEVEL = 7;
-
 /**
  * Users, the certificate and backups.
  *
@@ -86,7 +83,6 @@ async function list(root, refusal) {
   try {
     /** @type {{name: string, roles: string[], databases?: number[], channels?: string[], oldPassword?: object}[]} */
     const users = await json({ path: '/admin/users' });
-    const level = changes ? await json({ path: '/admin/level' }).then((report) => report.level, () => 0) : 0;
     const rows = users.map(({ name, roles, databases, channels, oldPassword }) => [
       name,
       roles.join(', '),
@@ -100,7 +96,7 @@ async function list(root, refusal) {
       refusal !== undefined && failure(refusal),
       table(['Name', 'Roles', 'Databases', 'Channels', 'Passwords', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
       !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.'),
-      changes && addition(make, level >= DATABASES_LEVEL),
+      changes && addition(make),
       howToChange('admin', 'add or remove users'),
     );
   } catch (error) {
@@ -110,13 +106,11 @@ async function list(root, refusal) {
 
 /**
  * @param {(request: import('./api.js').Request) => unknown} make
- * @param {boolean} confines whether every node can confine a user to databases
  */
-function addition(make, confines) {
+function addition(make) {
   const name = el('input', { name: 'name', required: true, autocomplete: 'off' });
   const password = el('input', { type: 'password', required: true, autocomplete: 'new-password' });
-  const title = confines ? 'For example 1,2' : `Needs feature level ${DATABASES_LEVEL}`;
-  const databases = el('input', { name: 'databases', placeholder: 'all', title, disabled: !confines, autocomplete: 'off' });
+  const databases = el('input', { name: 'databases', placeholder: 'all', title: 'For example 1,2', autocomplete: 'off' });
   const roles = ['read', 'write', 'admin'].map((role) => ({
     role,
     box: el('input', { type: 'checkbox', checked: role !== 'admin' }),

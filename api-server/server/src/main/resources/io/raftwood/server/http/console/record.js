@@ -162,14 +162,7 @@ function view(root, name, found, signal, news) {
       return create(name, body, { ...typed(), ...empty });
     }
     await requireUnchanged();
-    const send = (/** @type {Options} */ options) => ask({ ...put({ ...options, ...empty }), body: toArray(body) });
-    return send(chosen()).catch((error) => {
-      // A cluster that is being upgraded cannot keep an expiry, but can set one of up to 30 days anew.
-      if (error instanceof Refusal && error.error.startsWith('level-too-low') && 'keep-ttl' in chosen()) {
-        return send(typed());
-      }
-      throw error;
-    });
+    return ask({ ...put({ ...chosen(), ...empty }), body: toArray(body) });
   };
   const saved = () => {
     void record(root, name, signal, false, mark('good', 'Saved'));
