@@ -2,19 +2,13 @@ package io.raftwood.it.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.RespClient;
 import io.raftwood.it.Await;
 import io.raftwood.it.CommandsHere;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
-import io.raftwood.it.TestSettings;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -22,10 +16,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Each screen of the console in Chromium, on three processes. The leader dies in the middle and
- * returns at the end. The steps of all screens share that cluster, and so one order. Without Chromium the test is skipped.
+ * returns at the end. The steps of all screens share that cluster, and so one order. Without
+ * Chromium the test is skipped.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConsoleIT extends ConsoleOnCluster implements ConsoleOverviewSteps, ConsoleKeySteps, ConsoleAdminSteps, ConsoleObjectSteps {
+class ConsoleIT extends ConsoleOnCluster
+    implements ConsoleOverviewSteps, ConsoleKeySteps, ConsoleAdminSteps, ConsoleObjectSteps {
   @Test
   @Order(17)
   void aReaderSeesEverythingAndChangesNothing() throws Exception {

@@ -15,23 +15,14 @@ import static io.raftwood.it.operations.ConsoleOnCluster.textOfKey;
 import static io.raftwood.it.operations.ConsoleOnCluster.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.RespClient;
 import io.raftwood.it.Await;
-import io.raftwood.it.CommandsHere;
-import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.TestSettings;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** The steps of {@link ConsoleIT} on the screens of Redis' objects, channels and commands. */
 interface ConsoleObjectSteps {
