@@ -70,8 +70,8 @@ public final class AdminCommand extends CommandGroup {
               + " certificate expires.")
   int status(@Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
-    ApiClient calls = options.client();
-    List<ApiResponse> responses = calls.statuses();
+    ApiClient calls = options.client().ofAnyLevel();
+List<ApiResponse> responses = calls.statuses();
     if (responses.size() > 1) {
       warnOfStrangers(responses);
     }

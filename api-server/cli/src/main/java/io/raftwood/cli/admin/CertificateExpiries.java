@@ -39,7 +39,7 @@ final class CertificateExpiries {
     } catch (CommandFailedException e) {
       return ends;
     }
-    NodeClient client = new NodeClient(identity);
+    NodeClient client = new NodeClient(identity).ofAnyLevel();
     client
         .sendToEach(urls.values(), ParallelRequests.PATIENCE, url -> ClusterStatus.REQUEST)
         .stream()

@@ -44,7 +44,7 @@ final class LevelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    show(options.client().get("/admin/level"), options);
+    show(options.client().ofAnyLevel().get("/admin/level"), options);
     return ExitCode.OK;
   }
 
@@ -62,7 +62,7 @@ final class LevelCommand implements Callable<Integer> {
             + " back."
       })
   int raise(@Mixin AdminOptions asked) {
-    ApiClient calls = asked.client();
+    ApiClient calls = asked.client().ofAnyLevel();
     String response = calls.poll("/admin/level/raise");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!raised(response)) {

@@ -24,10 +24,19 @@ public final class ApiClient {
   private String respondedLast;
 
   public ApiClient(List<String> endpoints, Identity identity, FailoverPolicy policy) {
-    identity.encryption().prepare(endpoints);
-    this.http = new NodeClient(identity);
+    this(endpoints, new NodeClient(identity), policy);
+  }
+
+  ApiClient(List<String> endpoints, NodeClient http, FailoverPolicy policy) {
+    http.identity().encryption().prepare(endpoints);
+    this.http = http;
     this.policy = policy;
     this.endpoints = new ArrayList<>(endpoints);
+  }
+
+  /** A client like this one that refuses no cluster for its feature level. */
+  public ApiClient ofAnyLevel() {
+    return new ApiClient(endpoints, http.ofAnyLevel(), policy);
   }
 
   /** A client that sends {@code header} as authorization, unless this one has a user. */
@@ -78,7 +87,7 @@ public final class ApiClient {
       sendAndPreferResponder(ApiRequest.read("/livez", target));
     } catch (CommandFailedException e) {
       // Rounds have used up the timeout. Without them, the request itself reports what is wrong.
-      if (policy.repeatsRounds()) {
+      if (policy.repeatsRounds() || e.token().equals(LevelCheck.TOO_OLD)) {
         throw e;
       }
     }

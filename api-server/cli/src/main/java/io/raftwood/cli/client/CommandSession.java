@@ -22,7 +22,7 @@ public final class CommandSession {
           + " and may miss recent writes; 'raftwood admin status' shows the leaders";
 
   private final List<String> endpoints;
-  private final Identity identity;
+  private final NodeClient http;
   private final ApiClient client;
   private final Results results;
   private final PrintWriter err;
@@ -34,7 +34,7 @@ public final class CommandSession {
       RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     boolean terminal = streams.terminal().getAsBoolean();
     this.policy = new DataFailover(Duration.ofSeconds(options.timeoutSeconds()), refusals);
-    this.identity = options.identity();
+    this.http = new NodeClient(options.identity());
     this.endpoints = options.endpoints();
     this.client = clientOf(endpoints);
     this.results =
@@ -45,14 +45,14 @@ public final class CommandSession {
   private CommandSession(
       CommandSession like, List<String> endpoints, Identity identity, ApiRefusals refusals) {
     this.policy = new DataFailover(like.policy.timeout(), refusals);
-    this.identity = identity;
+    this.http = new NodeClient(identity).ofAnyLevel();
     this.endpoints = endpoints;
     this.client = clientOf(endpoints);
     this.results = like.results;
     this.err = like.err;
   }
 
-  /** A session with another cluster that shares this one's output and timeout. */
+  /** A session with a source, of any feature level, that shares this one's output and timeout. */
   public CommandSession to(List<String> endpoints, Identity identity, ApiRefusals refusals) {
     return new CommandSession(this, endpoints, identity, refusals);
   }
@@ -82,7 +82,7 @@ public final class CommandSession {
 
   /** Maps the cluster map's addresses, by node name, to endpoints for {@link #sendTo}. */
   public Map<String, String> ofNodes(Map<String, String> addresses) {
-    return NodeEndpoints.of(endpoints, addresses, identity);
+    return NodeEndpoints.of(endpoints, addresses, http.identity());
   }
 
   /** Like {@link #send}, but to one node only. */
@@ -97,7 +97,7 @@ public final class CommandSession {
    */
   public List<ApiResponse> sendToEach(
       Collection<String> nodes, Duration wait, Function<String, ApiRequest> request) {
-    return new NodeClient(identity).sendToEach(nodes, wait, request);
+    return http.sendToEach(nodes, wait, request);
   }
 
   /**
@@ -113,7 +113,7 @@ public final class CommandSession {
 
   private ApiClient clientOf(List<String> nodes) {
     nodes.forEach(NodeUrl::parse);
-    return new ApiClient(nodes, identity, policy);
+    return new ApiClient(nodes, http, policy);
   }
 
   /** Prints {@code line} to standard error. */

@@ -24,15 +24,36 @@ import java.util.function.Function;
 /**
  * Sends requests to given nodes, without retries. It uses {@link HttpURLConnection}: the JDK's
  * newer client takes half a second and more to set up, many times what a command needs.
- * Thread-safe.
+ * A request to a cluster that fails the {@link LevelCheck} throws {@link io.raftwood.cli.command.CommandFailedException}. Thread-safe.
  */
-public record NodeClient(Identity identity) {
+public final class NodeClient {
   private static final int CONNECT_MILLIS = 2000;
   private static final int BODY_MAX = 256 * 1024 * 1024;
 
-  /** A client without credentials that uses the system's trust store. */
+  private final Identity identity;
+  private final LevelCheck check;
+
+  public NodeClient(Identity identity) {
+    this(identity, new LevelCheck());
+  }
+
+  /** A client for health probes: without credentials, for any feature level. */
   public NodeClient() {
-    this(new Identity(Optional.empty(), Encryption.none()));
+    this(new Identity(Optional.empty(), Encryption.none()), LevelCheck.none());
+  }
+
+  private NodeClient(Identity identity, LevelCheck check) {
+    this.identity = identity;
+    this.check = check;
+  }
+
+  /** A client like this one that refuses no cluster for its feature level. */
+  public NodeClient ofAnyLevel() {
+    return new NodeClient(identity, LevelCheck.none());
+  }
+
+  public Identity identity() {
+    return identity;
   }
 
   /** Whether requests have an {@code Authorization} header. */
@@ -49,6 +70,22 @@ public record NodeClient(Identity identity) {
    * @throws IOException if the response is missing or incomplete: the outcome is unknown
    */
   public ApiResponse send(String endpoint, ApiRequest request, Duration limit) throws IOException {
+    if (request.hasBody()) {
+      Optional<ApiResponse> unavailable = checkLevel(endpoint, limit);
+      return unavailable.isPresent() ? unavailable.get() : unchecked(endpoint, request, limit);
+    }
+    // A read does no harm, and its response may spare the check a request.
+    ApiResponse response = unchecked(endpoint, request, limit);
+    checkLevel(endpoint, limit);
+    return response;
+  }
+
+  private Optional<ApiResponse> checkLevel(String endpoint, Duration limit) throws IOException {
+    return check.require(endpoint, uri -> unchecked(endpoint, ApiRequest.of("GET", uri), limit));
+  }
+
+  private ApiResponse unchecked(String endpoint, ApiRequest request, Duration limit)
+      throws IOException {
     return reply(endpoint, begun(endpoint, request, limit));
   }
 
@@ -82,10 +119,11 @@ public record NodeClient(Identity identity) {
     boolean refused =
         connection.getResponseCode() != HttpURLConnection.HTTP_OK
             || connection.getHeaderField("Error") != null;
-    if (refused) {
-      return Optional.of(reply(endpoint, connection));
-    }
     try {
+      checkLevel(endpoint, silence);
+      if (refused) {
+        return Optional.of(reply(endpoint, connection));
+      }
       BufferedReader reader =
           new BufferedReader(
               new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
@@ -143,7 +181,8 @@ public record NodeClient(Identity identity) {
     }
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
       throw new NotSentException(TlsFailure.wanted(endpoint));
-    }
+}
+check.heard(endpoint, number(header(connection, LevelCheck.HEADER)).orElse(0));
     return connection;
   }
 
@@ -159,6 +198,7 @@ public record NodeClient(Identity identity) {
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestMethod(request.method());
+connection.setRequestProperty(LevelCheck.HEADER, "?");
     identity
         .authorization()
         .ifPresent(header -> connection.setRequestProperty("Authorization", header));

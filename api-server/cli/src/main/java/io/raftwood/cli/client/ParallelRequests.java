@@ -102,12 +102,22 @@ public final class ParallelRequests<A> {
     return cause instanceof IOException failure ? failure : new IOException(cause);
   }
 
-  /** The next response to arrive; empty when none does within {@code wait}. */
+  /**
+   * The next response to arrive; empty when none does within {@code wait}.
+   *
+   * @throws CommandFailedException if the {@link LevelCheck} has refused the cluster
+   */
   public Optional<Result<A>> next(Duration wait) {
     try {
       Optional<Result<A>> response =
           Optional.ofNullable(arrived.poll(wait.toMillis(), TimeUnit.MILLISECONDS));
       response.ifPresent(one -> open.remove(one.endpoint()));
+      Optional<IOException> failure = response.flatMap(Result::failure);
+      if (failure.isPresent()
+          && failure.get().getCause() instanceof CommandFailedException refusal
+          && refusal.token().equals(LevelCheck.TOO_OLD)) {
+        throw refusal;
+      }
       return response;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -70,7 +71,8 @@ class PlacementCommandsTest {
           }
           exchange.close();
         });
-    server.start();
+    MockLevel.serve(server);
+server.start();
   }
 
   private byte[] response(String path) {

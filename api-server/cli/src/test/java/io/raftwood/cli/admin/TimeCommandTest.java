@@ -1,5 +1,6 @@
 package io.raftwood.cli.admin;
 
+import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -41,7 +42,8 @@ class TimeCommandTest {
           exchange.getResponseBody().write(body);
           exchange.close();
         });
-    server.start();
+    MockLevel.serve(server);
+server.start();
   }
 
   @AfterEach

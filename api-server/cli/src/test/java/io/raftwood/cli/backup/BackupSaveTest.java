@@ -1,5 +1,6 @@
 package io.raftwood.cli.backup;
 
+import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
@@ -56,7 +57,8 @@ class BackupSaveTest {
       HttpServer node =
           HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
       node.createContext("/", exchange -> respond(name, exchange));
-      node.start();
+      MockLevel.serve(node);
+node.start();
       nodes.add(node);
     }
   }

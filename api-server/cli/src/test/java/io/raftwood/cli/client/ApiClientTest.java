@@ -1,5 +1,6 @@
 package io.raftwood.cli.client;
 
+import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -35,7 +36,8 @@ class ApiClientTest {
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
-    node.start();
+    MockLevel.serve(node);
+node.start();
     try (ServerSocket silent = new ServerSocket(0, 50, here)) {
       String good = "127.0.0.1:" + node.getAddress().getPort();
       List<String> endpoints = List.of("127.0.0.1:" + silent.getLocalPort(), good);

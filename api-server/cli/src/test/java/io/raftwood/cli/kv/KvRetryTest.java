@@ -1,5 +1,6 @@
 package io.raftwood.cli.kv;
 
+import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -161,7 +162,8 @@ class KvRetryTest {
                   + exchange.getRequestHeaders().getFirst("Idempotency-Key"));
           response.accept(exchange);
         });
-    server.start();
+    MockLevel.serve(server);
+server.start();
     servers.add(server);
     return "127.0.0.1:" + server.getAddress().getPort();
   }

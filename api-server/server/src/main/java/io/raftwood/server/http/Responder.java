@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.server.client.Outcome;
@@ -36,6 +37,9 @@ public final class Responder {
   private static final HttpString STALE = HttpString.tryFromString("Stale");
   private static final HttpString TTL = HttpString.tryFromString("Ttl");
 
+  /** Sent on request: it spares the command line a question about the feature level. */
+  private static final HttpString MIN_LEVEL = HttpString.tryFromString("Min-Feature-Level");
+
   /** Without this header, nginx holds a stream back until its buffer is full. */
   private static final HttpString ACCEL_BUFFERING = HttpString.tryFromString("X-Accel-Buffering");
 
@@ -60,8 +64,7 @@ public final class Responder {
       exchange.setReasonPhrase(row.reason());
     }
     Bytes body = body(row, reply);
-    HeaderMap headers = exchange.getResponseHeaders();
-    headers.put(Headers.SERVER, serverName);
+    HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType(row, reply));
     headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length() + reply.moreBytes()));
     describe(headers, row, reply);
@@ -80,12 +83,20 @@ public final class Responder {
   /** Begins a streamed response, which proxies and browsers must not cache or buffer. */
   StreamSinkChannel begin(HttpServerExchange exchange, OutcomeRow row, String contentType) {
     exchange.setStatusCode(row.status());
-    HeaderMap headers = exchange.getResponseHeaders();
-    headers.put(Headers.SERVER, serverName);
+    HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType);
     headers.put(Headers.CACHE_CONTROL, "no-store");
     headers.put(ACCEL_BUFFERING, "no");
     return exchange.getResponseChannel();
+  }
+
+  private HeaderMap introduce(HttpServerExchange exchange) {
+    HeaderMap headers = exchange.getResponseHeaders();
+    headers.put(Headers.SERVER, serverName);
+    if (exchange.getRequestHeaders().contains(MIN_LEVEL)) {
+      headers.put(MIN_LEVEL, FeatureLevel.OLDEST_SERVED);
+    }
+    return headers;
   }
 
   private static void describe(HeaderMap headers, OutcomeRow row, Reply reply) {
