@@ -71,7 +71,7 @@ public final class AdminCommand extends CommandGroup {
   int status(@Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
     ApiClient calls = options.client().ofAnyLevel();
-List<ApiResponse> responses = calls.statuses();
+    List<ApiResponse> responses = calls.statuses();
     if (responses.size() > 1) {
       warnOfStrangers(responses);
     }

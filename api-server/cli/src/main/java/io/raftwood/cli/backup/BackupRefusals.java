@@ -27,8 +27,7 @@ public final class BackupRefusals implements ApiRefusals {
         return "it is not empty, or another restore is in progress: a backup can only be"
             + " restored into a new cluster; nothing was changed";
       case "change-refused":
-        if (request.path().equals(SavedLimits.SET_PATH)
-            || request.path().startsWith(SavedJsonSwitch.PATH)) {
+        if (SavedSettings.isChange(request)) {
           return reply.error();
         }
         return "it cannot take over the backup's setting for hash tags now ("

@@ -85,8 +85,7 @@ final class BackupRestore {
     }
     // Behind the data, which is not to be evicted half restored; before the end, so that it
     // resumes.
-    new SavedLimits(session).restore(manifest.json());
-    new SavedJsonSwitch(session).restore(manifest.json());
+    new SavedSettings(session).restore(manifest.json());
     session.send(request("end", id));
     report(cluster, shift);
     missing.print(out);

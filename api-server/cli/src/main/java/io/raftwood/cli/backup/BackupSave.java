@@ -78,7 +78,7 @@ final class BackupSave {
     for (ClusterSummary.Group group : cluster.groups()) {
       source.read(group, copying(group.name(), writer, views));
     }
-    facts.put("pointInTime", source.isPointInTime());
+    facts.put("pointInTime", true);
     facts.put("groups", views);
     return writer.finish(facts);
   }
@@ -121,9 +121,9 @@ final class BackupSave {
     if (at.isEmpty()) {
       // Today's limit may be the mistake that is to be undone: a restore would evict the keys
       // again.
-      new SavedLimits(session).save(facts);
+      new SavedSettings(session).saveLimits(facts);
     }
-    new SavedJsonSwitch(session).save(facts);
+    new SavedSettings(session).saveJson(facts);
     return facts;
   }
 

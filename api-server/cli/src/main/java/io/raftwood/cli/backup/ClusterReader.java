@@ -119,30 +119,21 @@ public final class ClusterReader {
 
   private static void runOnce(CommandSession session, ClusterTask task) throws IOException {
     ClusterSummary cluster = ClusterSummary.ask(session);
-    if (cluster.groups().size() > 1) {
-      try (OpenBackup backup = new OpenBackup(session, cluster)) {
-        if (backup.open()) {
-          cluster
-              .groups()
-              .forEach(
-                  group ->
-                      backup
-                          .viewsOf(group.name())
-                          .values()
-                          .forEach(view -> requireSlots(group, view)));
-          task.run(new ClusterReader(session, cluster, Optional.of(backup)));
-          return;
-        }
-      }
-      session.warn(
-          "raftwood: warning: a node runs an older version, so the groups are read at different times");
+    if (cluster.groups().size() <= 1) {
+      task.run(new ClusterReader(session, cluster, Optional.empty()));
+      return;
     }
-    task.run(new ClusterReader(session, cluster, Optional.empty()));
+    try (OpenBackup backup = new OpenBackup(session, cluster)) {
+      backup.open();
+      for (ClusterSummary.Group group : cluster.groups()) {
+        backup.viewsOf(group.name()).values().forEach(view -> requireSlots(group, view));
+      }
+      task.run(new ClusterReader(session, cluster, Optional.of(backup)));
+    }
   }
 
-  /** An older node reports no slots, but cannot split either. */
   private static void requireSlots(ClusterSummary.Group group, JSONObject view) {
-    if (view.containsKey("endSlot") && !ClusterSummary.slotsOf(view).equals(group.slots())) {
+    if (!ClusterSummary.slotsOf(view).equals(group.slots())) {
       throw new SplitException(group.name());
     }
   }
@@ -150,11 +141,6 @@ public final class ClusterReader {
   /** The groups to read, and their nodes. */
   public ClusterSummary cluster() {
     return cluster;
-  }
-
-  /** Whether all groups are read at one moment. */
-  boolean isPointInTime() {
-    return backup.isPresent() || cluster.groups().size() == 1;
   }
 
   /** Runs {@code task} on one node after another, until one can be read to the end. */

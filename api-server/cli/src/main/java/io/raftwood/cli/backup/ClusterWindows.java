@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) {
   private static final Duration WAIT = Duration.ofSeconds(5);
 
-  /** Asks all nodes, and fails if none keeps history. One of an older version keeps none. */
+  /** Asks all nodes, and fails if none keeps history. */
   static ClusterWindows ask(CommandSession session, ClusterSummary cluster) {
     ApiRequest request = ApiRequest.of("GET", "/admin/backup/history");
     Map<String, ApiResponse> responses = new HashMap<>();
@@ -46,7 +46,7 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
               ApiResponse response = responses.get(endpoint);
               if (response != null && response.ok()) {
                 found.nodes.put(node, JSON.parseObject(response.text(), HistoryViews.Kept.class));
-              } else if (response == null || !response.errorToken().equals("unknown-path")) {
+              } else {
                 found.silent.add(node);
               }
             });

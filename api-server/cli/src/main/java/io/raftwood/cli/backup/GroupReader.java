@@ -62,7 +62,7 @@ public final class GroupReader implements AutoCloseable {
     read(ApiRequest.read("/admin/backup/page", target), family, after, sink);
   }
 
-  /** Reads all items in storage order, which is cheapest; an older node uses slot order. */
+  /** Reads all items in storage order, which is cheapest. */
   void readAsStored(int family, Consumer<ArchivePage> sink) {
     ApiRequest page = ApiRequest.read("/admin/backup/page", target).with("order", "stored");
     read(page, family, Bytes.EMPTY, sink);

@@ -57,22 +57,18 @@ final class OpenBackup implements AutoCloseable {
   /**
    * Opens a view of each group on at least one node.
    *
-   * @return false if a node is too old for that
    * @throws ViewsLostException if a group has no view on the nodes that were its voters
    */
-  boolean open() {
+  void open() {
     var unused =
         renewals.scheduleWithFixedDelay(
             this::renew, RENEWAL.toSeconds(), RENEWAL.toSeconds(), TimeUnit.SECONDS);
     for (Duration hold : HOLDS) {
       List<ApiResponse> responses = renew();
-      if (responses.stream().anyMatch(response -> response.errorToken().equals("unknown-path"))) {
-        return false;
-      }
       requireAdmission(successes(responses).map(ApiResponse::endpoint).toList());
       attempt(responses.stream().map(ApiResponse::endpoint).toList(), hold);
       if (missing().isEmpty()) {
-        return true;
+        return;
       }
       // Lets the held writes drain before the next attempt.
       TransferProgress.pause(hold.toNanos());

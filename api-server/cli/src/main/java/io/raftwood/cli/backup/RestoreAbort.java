@@ -1,6 +1,5 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -27,16 +26,11 @@ final class RestoreAbort {
   private static String mark(
       CommandSession session, ClusterSummary cluster, ClusterSummary.Group group) {
     CommandFailedException last =
-        new CommandFailedException(
-            ExitCode.FAILED,
-            "the voters of " + group.name() + " run an older version: upgrade one");
+        new CommandFailedException(ExitCode.UNAVAILABLE, group.name() + " has no voters");
     for (String node : group.hosts()) {
       String endpoint = cluster.addresses().get(node);
       try (GroupReader reader = GroupReader.open(session, endpoint, group.name())) {
-        JSONObject view = reader.view();
-        if (view.containsKey(RESTORE)) {
-          return view.getString(RESTORE);
-        }
+        return reader.view().getString(RESTORE);
       } catch (CommandFailedException e) {
         last = e;
       }

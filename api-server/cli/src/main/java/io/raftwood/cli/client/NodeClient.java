@@ -23,8 +23,9 @@ import java.util.function.Function;
 
 /**
  * Sends requests to given nodes, without retries. It uses {@link HttpURLConnection}: the JDK's
- * newer client takes half a second and more to set up, many times what a command needs.
- * A request to a cluster that fails the {@link LevelCheck} throws {@link io.raftwood.cli.command.CommandFailedException}. Thread-safe.
+ * newer client takes half a second and more to set up, many times what a command needs. A request
+ * to a cluster that fails the {@link LevelCheck} throws {@link
+ * io.raftwood.cli.command.CommandFailedException}. Thread-safe.
  */
 public final class NodeClient {
   private static final int CONNECT_MILLIS = 2000;
@@ -181,8 +182,8 @@ public final class NodeClient {
     }
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
       throw new NotSentException(TlsFailure.wanted(endpoint));
-}
-check.heard(endpoint, number(header(connection, LevelCheck.HEADER)).orElse(0));
+    }
+    check.heard(endpoint, number(header(connection, LevelCheck.HEADER)).orElse(0));
     return connection;
   }
 
@@ -198,7 +199,7 @@ check.heard(endpoint, number(header(connection, LevelCheck.HEADER)).orElse(0));
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestMethod(request.method());
-connection.setRequestProperty(LevelCheck.HEADER, "?");
+    connection.setRequestProperty(LevelCheck.HEADER, "?");
     identity
         .authorization()
         .ifPresent(header -> connection.setRequestProperty("Authorization", header));

@@ -80,7 +80,9 @@ public final class NodeEndpoints {
   private static Map<String, String> identify(List<String> endpoints, Identity identity) {
     Map<String, String> known = new HashMap<>();
     for (ApiResponse response :
-        new NodeClient(identity).ofAnyLevel().sendToEach(endpoints, PATIENCE, url -> ClusterStatus.REQUEST)) {
+        new NodeClient(identity)
+            .ofAnyLevel()
+            .sendToEach(endpoints, PATIENCE, url -> ClusterStatus.REQUEST)) {
       if (response.ok()) {
         ClusterStatus.parse(response.text()).cluster().nodes().stream()
             .filter(node -> node.certificateEnds().isPresent())

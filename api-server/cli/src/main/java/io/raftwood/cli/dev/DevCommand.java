@@ -392,7 +392,8 @@ public final class DevCommand implements Runnable {
 
   private DevStatus statusOf(DevCluster cluster) {
     return new DevStatus(
-        cluster.nodes(), new NodeClient(CredentialOptions.ofVariables(context.environment())).ofAnyLevel());
+        cluster.nodes(),
+        new NodeClient(CredentialOptions.ofVariables(context.environment())).ofAnyLevel());
   }
 
   private Path dir() {

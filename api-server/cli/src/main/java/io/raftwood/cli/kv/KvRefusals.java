@@ -68,11 +68,6 @@ final class KvRefusals implements ApiRefusals {
   }
 
   private static String text(ApiRequest request, ApiResponse reply, String token, String detail) {
-    if (isUnknownToNode(request, reply)) {
-      return "not available until the whole cluster is upgraded: "
-          + reply.endpoint()
-          + " runs an older version";
-    }
     switch (token) {
       case "wrong-kind":
         return "the table holds records of another kind; 'raftwood kv stat --tables' shows kinds";
@@ -98,15 +93,6 @@ final class KvRefusals implements ApiRefusals {
       default:
         return ApiRefusals.unexplained(request, reply);
     }
-  }
-
-  /** Whether an older node has rejected a long TTL, {@code --keep-ttl} or an empty value. */
-  private static boolean isUnknownToNode(ApiRequest request, ApiResponse reply) {
-    return switch (reply.error()) {
-      case "malformed-parameter:ttl" -> request.query().contains("ttl=" + StoreOptions.UNREAD_TTL);
-      case "missing-parameter:val" -> request.query().contains("&allow-empty=");
-      default -> false;
-    };
   }
 
   /** Adds the limit for a key; for the request line, the node's detail already states it. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Hints about Redis objects that a command on records has skipped. They are omitted if the node
- * cannot tell, because it is older or the user may not read.
+ * cannot tell, for example because the user may not read.
  */
 record RedisRemarks(KvSession session) {
   /** Improves the message of a not-found {@code failure} if {@code key} is a Redis object. */

@@ -4,27 +4,16 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
-import io.raftwood.cli.command.CommandFailedException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
-/**
- * A pager over selected records, in name order. A cluster that is not fully upgraded lacks ordered
- * scans; there a selection by prefix alone falls back to slot order. Not thread-safe.
- */
+/** A pager over selected records, in name order. Not thread-safe. */
 final class SelectedPages {
-  /** The errors of nodes that lack ordered scans, or whose feature level forbids them. */
-  private static final Set<String> NO_ORDER = Set.of("unknown-path", "level-too-low");
-
   private final Function<ApiRequest, ApiResponse> sender;
   private final Selection selection;
-  private boolean ordered = true;
 
   /** The cursor of the next page; null after the last. */
   private String cursor = "";
@@ -44,8 +33,7 @@ final class SelectedPages {
   List<ListedRecord> next(int size, boolean values) {
     ApiRequest request =
         selection.inOrder().withField("values", "" + values).withField("limit", "" + size);
-    JSONObject page = inOrder(request).orElseGet(() -> bySlot(size, values));
-    cursor = page.getString("cursor");
+    JSONObject page = fetch(request);
     JSONArray records = page.getJSONArray("records");
     List<ListedRecord> listed = new ArrayList<>();
     for (int at = 0; at < records.size(); at++) {
@@ -59,43 +47,18 @@ final class SelectedPages {
     ApiRequest request = selection.inOrder().withField("count", "true");
     long count = 0;
     while (hasNext()) {
-      Optional<JSONObject> part = inOrder(request);
-      part.ifPresent(counted -> cursor = counted.getString("cursor"));
-      count +=
-          part.isPresent()
-              ? part.get().getLongValue("count")
-              : next(Listing.PAGE_MAX, false).size();
+      count += fetch(request).getLongValue("count");
     }
     return count;
   }
 
-  /** Sends {@code request} with the cursor; empty if the cluster lacks ordered scans. */
-  private Optional<JSONObject> inOrder(ApiRequest request) {
-    if (!ordered) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(parsed(sender.apply(request.withField("cursor", cursor))));
-    } catch (CommandFailedException e) {
-      String word = e.token().split(":", 2)[0];
-      if (!cursor.isEmpty() || !selection.hasPrefixOnly() || !NO_ORDER.contains(word)) {
-        throw e;
-      }
-      ordered = false;
-      return Optional.empty();
-    }
-  }
-
-  private JSONObject bySlot(int size, boolean values) {
-    ApiRequest request = selection.bySlot().with("noval", "" + !values).with("limit", size);
-    return parsed(sender.apply(request.withBody(Bytes.utf8(cursor))));
-  }
-
-  private static JSONObject parsed(ApiResponse reply) {
-    JSONObject response = JSON.parseObject(reply.text());
-    if (response == null) {
+  /** Sends {@code request} with the cursor, and advances that. */
+  private JSONObject fetch(ApiRequest request) {
+    JSONObject page = JSON.parseObject(sender.apply(request.withField("cursor", cursor)).text());
+    if (page == null) {
       throw new JSONException("the response is empty");
     }
-    return response;
+    cursor = page.getString("cursor");
+    return page;
   }
 }

@@ -38,18 +38,4 @@ record Selection(
     }
     return reverse ? request.withField("reverse", "true") : request;
   }
-
-  /** Whether {@link #bySlot} can express this selection. */
-  boolean hasPrefixOnly() {
-    return !reverse && !bounds.containsKey("from") && !bounds.containsKey("to");
-  }
-
-  /** The scan in slot order. */
-  ApiRequest bySlot() {
-    ApiRequest request = fresh.apply(ApiRequest.read("/scan", target));
-    if (bounds.containsKey("prefix")) {
-      request = request.with("prefix", bounds.get("prefix"));
-    }
-    return table.isPresent() ? request.withPlain("tb", table.get()) : request;
-  }
 }

@@ -9,9 +9,6 @@ import picocli.CommandLine.Option;
 
 /** Options of every command that stores a record. */
 final class StoreOptions extends ChangeOptions {
-  /** An invalid {@code ttl}, which nodes ignore if they know the parameter that replaces it. */
-  static final String UNREAD_TTL = "unread";
-
   /** The API treats a larger {@code ttl} as no expiry. */
   private static final long TTL_SECONDS_MAX = Duration.ofDays(30).toSeconds();
 
@@ -28,16 +25,11 @@ final class StoreOptions extends ChangeOptions {
       throw CommandFailedException.usage("give either --ttl or --keep-ttl, not both");
     }
     if (ttl.isEmpty()) {
-      return keepTtl ? inPlaceOfTtl(request.with("keep-ttl", "true")) : request;
+      return keepTtl ? request.with("keep-ttl", "true") : request;
     }
     long seconds = TimeToLive.seconds("--ttl", ttl.get());
     return seconds <= TTL_SECONDS_MAX
         ? request.with("ttl", seconds)
-        : inPlaceOfTtl(request.with("expires-in", seconds));
-  }
-
-  /** Adds a {@code ttl} that an older node rejects, lest it store the record without expiry. */
-  private static ApiRequest inPlaceOfTtl(ApiRequest request) {
-    return request.with("ttl", UNREAD_TTL);
+        : request.with("expires-in", seconds);
   }
 }

@@ -1,10 +1,10 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockLevel;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.tls.PemFile;
 import java.io.IOException;
@@ -72,7 +72,7 @@ class PlacementCommandsTest {
           exchange.close();
         });
     MockLevel.serve(server);
-server.start();
+    server.start();
   }
 
   private byte[] response(String path) {

@@ -1,10 +1,10 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockLevel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +43,7 @@ class TimeCommandTest {
           exchange.close();
         });
     MockLevel.serve(server);
-server.start();
+    server.start();
   }
 
   @AfterEach

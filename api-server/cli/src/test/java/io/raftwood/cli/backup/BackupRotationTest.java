@@ -18,7 +18,7 @@ class BackupRotationTest {
   private static final Instant NOW = Instant.parse("2026-01-05T03:04:05Z");
 
   @Test
-  void uploadsAlsoBelowTheLevelOfTheStatus(@TempDir Path directory) throws IOException {
+  void uploadsAlthoughTheClusterRefusesTheStatus(@TempDir Path directory) throws IOException {
     CliRun run =
         rotate(
             directory, "--max-age=26h", "--upload=cp \"$BACKUP_FILE\" \"${BACKUP_FILE%/*}/copy\"");

@@ -1,6 +1,5 @@
 package io.raftwood.cli.backup;
 
-import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
@@ -11,6 +10,7 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.HistoryViews;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockLevel;
 import io.raftwood.raft.RecoveryWindow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,7 +58,7 @@ class BackupSaveTest {
           HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
       node.createContext("/", exchange -> respond(name, exchange));
       MockLevel.serve(node);
-node.start();
+      node.start();
       nodes.add(node);
     }
   }
@@ -111,14 +111,6 @@ node.start();
         };
     assertThat(saved("revision")).containsExactly(9, 9);
     assertThat(manifest().getJSONArray("parts")).hasSize(4);
-  }
-
-  @Test
-  void withAnOlderNodeTheGroupsAreReadInTurnAndThatIsSaid() {
-    script = call -> call.equals("n1 renew") ? "unknown-path" : "";
-    assertThat(save().err()).contains("read at different times");
-    assertThat(manifest().getBoolean("pointInTime")).isFalse();
-    assertThat(count("n0 hold")).isZero();
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.raftwood.cli.client;
 
-import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.MockLevel;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class ApiClientTest {
           exchange.close();
         });
     MockLevel.serve(node);
-node.start();
+    node.start();
     try (ServerSocket silent = new ServerSocket(0, 50, here)) {
       String good = "127.0.0.1:" + node.getAddress().getPort();
       List<String> endpoints = List.of("127.0.0.1:" + silent.getLocalPort(), good);

@@ -1,14 +1,13 @@
 package io.raftwood.cli.client;
 
-import io.raftwood.cli.backup.BackupRefusals;
-import java.time.Duration;
-import io.raftwood.bytes.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.backup.BackupRefusals;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

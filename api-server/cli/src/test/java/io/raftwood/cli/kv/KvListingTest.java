@@ -107,22 +107,6 @@ class KvListingTest {
     assertThat(kv("keys --from b --to a").err()).contains("does not accept from");
   }
 
-  /** As long as a node of an older build may be asked, or the feature level is not raised. */
-  @Test
-  void aClusterWithoutOrderedNamesListsThemBySlot() throws IOException {
-    for (int at = 0; at < 1100; at++) {
-      send("/put?key=k" + at + "&val=v" + at);
-    }
-    node.knowsNoRanges();
-    assertThat(raw("keys")).hasSize(1100).doesNotHaveDuplicates();
-    assertThat(raw("keys --prefix k109 --values")).contains("k1099\t1\tv1099").hasSize(11);
-    assertThat(raw("keys --prefix k109 --count")).containsExactly("11");
-    assertThat(raw("del --prefix k1 --yes")).containsExactly("211");
-    CliRun reverse = kv("keys --reverse");
-    assertThat(reverse.exitCode()).isEqualTo(1);
-    assertThat(reverse.err()).contains("feature level", "raftwood admin level");
-  }
-
   @Test
   void whatBeginsAlikeIsDeletedAfterAQuestion() throws IOException {
     for (int at = 0; at < 600; at++) {

@@ -1,11 +1,11 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.MockLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -163,7 +163,7 @@ class KvRetryTest {
           response.accept(exchange);
         });
     MockLevel.serve(server);
-server.start();
+    server.start();
     servers.add(server);
     return "127.0.0.1:" + server.getAddress().getPort();
   }

@@ -98,13 +98,13 @@ class TransferCommandsTest {
   }
 
   @Test
-  void aSelectionMustBeClearAndWholeKeysNeedTheirLevel() throws IOException {
+  void aSelectionMustBeClear() throws IOException {
     String lines = Files.writeString(file, keys("k", 12)).toString();
     assertThat(run("import", lines, "--to-database", "3").err()).contains("needs --from-database");
     assertThat(run("import", lines, "--from-database", "16").err()).contains("must be 0 to 15");
     assertThat(run("import", lines, "--keep-existing", "--overwrite").err())
         .contains("give either");
-    assertThat(run("import", lines, "--keep-existing").err()).contains("need feature level 8");
+
     assertThat(run("import", lines, "--match", "k1?").out()).contains("imported: 3 written");
     Files.writeString(file, "REDIS0010");
     for (String source : List.of(lines, "redis://" + node.address())) {

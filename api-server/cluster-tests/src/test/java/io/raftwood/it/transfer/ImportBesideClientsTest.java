@@ -177,23 +177,6 @@ class ImportBesideClientsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup save", "export", "export --format rdb"})
-  void belowLevelNineAListIsWholeOrIsNamed(String source) throws IOException {
-    users.fill("list-large", LARGE);
-    Path file = saved(source);
-    users.ask("FLUSHDB");
-    importing(file, "--all-databases", proxy(once("LPUSH list-large new")).atLevelEight()).ok();
-    assertThat(users.left("list-large")).isEqualTo(KeyUsers.elements(LARGE));
-    for (RepeatingProxy.Step cut :
-        List.of(once("DEL list-large"), once("DEL list-large", "RPUSH list-large new"))) {
-      users.ask("FLUSHDB");
-      Ending ending = importing(file, "--all-databases", proxy(cut).atLevelEight());
-      assertThat(ending.exitCode()).isEqualTo(1);
-      assertThat(ending.err()).containsOnlyOnce("list-large");
-    }
-  }
-
-  @ParameterizedTest
   @ValueSource(ints = {1, 1500})
   void anExportAddsNothingToAListThatWasOnceImported(int length) throws IOException {
     users.fill("list-large", length);

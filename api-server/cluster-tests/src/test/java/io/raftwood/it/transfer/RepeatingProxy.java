@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionException;
 import java.util.function.IntPredicate;
-import java.util.function.UnaryOperator;
 
 /**
  * Stands between an import and a node. It sends each request that stores items twice, as after a
@@ -28,7 +27,7 @@ final class RepeatingProxy implements AutoCloseable {
   private final int nodePort;
   private final Step step;
   private volatile Throwable failure;
-  private volatile UnaryOperator<String> status = text -> text;
+
   private volatile IntPredicate deferred = request -> false;
   private volatile String deferral = "";
   private int requests;
@@ -47,12 +46,6 @@ final class RepeatingProxy implements AutoCloseable {
 
   String address() {
     return "127.0.0.1:" + server.getAddress().getPort();
-  }
-
-  /** Makes the import use only what feature level 8 has. */
-  RepeatingProxy atLevelEight() {
-    status = text -> text.replaceAll("\"featureLevel\":[0-9]+", "\"featureLevel\":8");
-    return this;
   }
 
   /** Answers these {@code times}, from 1, as a group does whose stream {@code key} must wait. */
@@ -87,10 +80,7 @@ final class RepeatingProxy implements AutoCloseable {
       act();
     }
     response.headers().map().forEach(call.getResponseHeaders()::put);
-    respond(
-        call,
-        response.statusCode(),
-        path.equals("/admin/status") ? status.apply(response.body()) : response.body());
+    respond(call, response.statusCode(), response.body());
   }
 
   private static void respond(HttpExchange call, int code, String body) throws IOException {

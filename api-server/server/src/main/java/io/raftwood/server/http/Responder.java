@@ -1,8 +1,8 @@
 package io.raftwood.server.http;
 
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.OutcomeRow;

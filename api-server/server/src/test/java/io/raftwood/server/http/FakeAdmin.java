@@ -127,12 +127,12 @@ final class FakeAdmin implements ClusterAdmin {
 
   @Override
   public GrowthAdmin growth() {
-    throw new GroupUnavailableException("nodes on paper answer no survey");
+    return new EmptyDatabases(this);
   }
 
   @Override
   public LimitAdmin limits() {
-    throw new GroupUnavailableException("nodes on paper have no limits");
+    return new EmptyDatabases(this);
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.LevelTooLowException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +21,6 @@ final class FakeKvGroups implements KvGroups {
   private final FakeAdmin admin;
   private final Set<String> down = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean withoutRanges;
-
   /** The names of the threads on which questions came. */
   final List<String> threads = new CopyOnWriteArrayList<>();
 
@@ -35,11 +32,6 @@ final class FakeKvGroups implements KvGroups {
   /** From now on {@code node} does not answer. */
   void stop(String node) {
     down.add(node);
-  }
-
-  /** From now on the feature level is too low for ranges. */
-  void refuseRanges() {
-    withoutRanges = true;
   }
 
   @Override
@@ -58,11 +50,6 @@ final class FakeKvGroups implements KvGroups {
   public CompletableFuture<Replicated<KvResult>> query(
       String group, KvQuery query, RequestOptions options) {
     threads.add(Thread.currentThread().getName());
-    boolean ranged = query instanceof KvQuery.Range || query instanceof KvQuery.CountRange;
-    if (ranged && withoutRanges) {
-      return CompletableFuture.failedFuture(
-          new LevelTooLowException("needs feature level 2; 'raftwood admin level' says more"));
-    }
     return store.query(query, options);
   }
 

@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -16,6 +17,7 @@ public final class RunningEndpoint implements AutoCloseable {
 
   private RunningEndpoint(TestServer server) {
     this.server = server;
+    server.hasLevel(FeatureLevel.NEWEST);
   }
 
   /** One in default mode. */
@@ -101,11 +103,6 @@ public final class RunningEndpoint implements AutoCloseable {
   /** From now on {@code node}, n1 or n2, does not answer peer reads. */
   public void stop(String node) {
     server.groups.stop(node);
-  }
-
-  /** From now on the cluster's feature level is too low for ranges of names. */
-  public void knowsNoRanges() {
-    server.groups.refuseRanges();
   }
 
   /** From now on writes happen on one of the two replicas only: 0 or 1. */

@@ -12,7 +12,6 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.item.ItemSink;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.level.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ public final class DatabaseRoom {
 
   private Map<Integer, JSONObject> limited() {
     if (known.isEmpty()) {
-      known = Optional.of(target.has(Feature.DATABASE_LIMITS.level()) ? ask() : Map.of());
+      known = Optional.of(ask());
     }
     return known.get();
   }

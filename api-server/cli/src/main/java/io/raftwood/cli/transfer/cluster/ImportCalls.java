@@ -17,7 +17,6 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.level.Feature;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ImportCalls {
   private static final int PAUSES_MAX = 1500;
 
   private final CommandSession session;
-  private final TargetKeys target;
+
   private final boolean redisAlone;
   private final Consumer<ImportItem> unstored;
 
@@ -72,13 +71,10 @@ public final class ImportCalls {
     }
   }
 
-  ImportCalls(
-      CommandSession session,
-      TargetKeys target,
-      boolean redisAlone,
-      Consumer<ImportItem> unstored) {
+  ImportCalls(CommandSession session, boolean redisAlone, Consumer<ImportItem> unstored) {
+
     this.session = session;
-    this.target = target;
+
     this.redisAlone = redisAlone;
     this.unstored = unstored;
   }
@@ -91,20 +87,11 @@ public final class ImportCalls {
             : item.label());
   }
 
-  /** Whether {@link #continueKeys} works whatever clients do. */
-  boolean canContinue() {
-    return target.has(Feature.CONTINUED_IMPORTS.level());
-  }
-
   /** Stores {@code items} by {@code rule}. */
   ImportCounts put(ImportRule rule, List<Item> items) {
     JSONObject response = send(rule.parameter, items);
-    ImportCounts counts = ImportCounts.of(response);
     unstored(response, false, items).forEach(this::name);
-    if (counts.refused() > 0 && !response.containsKey("unstored")) {
-      nameIfOneKey(items);
-    }
-    return counts;
+    return ImportCounts.of(response);
   }
 
   /**
@@ -112,15 +99,6 @@ public final class ImportCalls {
    * 0 has a meaning.
    */
   ImportCounts continueKeys(boolean overwrite, List<Item> items) {
-    if (!canContinue()) {
-      ImportCounts counts = put(ImportRule.byItem(overwrite), items);
-      // These rules skip the elements of a list that a client has begun anew.
-      boolean cut = counts.kept() > 0 && items.stream().allMatch(item -> item.ofList().isPresent());
-      if (cut) {
-        nameIfOneKey(items);
-      }
-      return cut ? counts.plus(new ImportCounts(0, 0, 0, 0, counts.kept())) : counts;
-    }
     ImportCounts counts = ImportCounts.NONE;
     List<Item> left = items;
     for (int pauses = 0; !left.isEmpty(); pauses++) {
@@ -142,7 +120,7 @@ public final class ImportCalls {
   private JSONObject send(String rule, List<Item> items) {
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
-            // Older nodes ignore the key of most requests.
+            // A second copy of a large request would only add to the load of a slow cluster.
             .withRetry(Retry.SEQUENTIAL)
             .with("family", 1)
             .with("rule", rule)
@@ -169,13 +147,6 @@ public final class ImportCalls {
             .map(one -> HexFormat.fromHexDigitsToLong(one.getString("digest")))
             .collect(Collectors.toSet());
     return items.stream().filter(item -> digests.contains(item.digest())).toList();
-  }
-
-  /** Groups at earlier levels name nothing. */
-  private void nameIfOneKey(List<Item> items) {
-    if (items.stream().mapToLong(Item::digest).distinct().count() == 1) {
-      name(items.get(0));
-    }
   }
 
   private void name(Item item) {

@@ -60,7 +60,7 @@ public sealed interface ImportProbe {
         : new OfCall(call("dt/get", (ImportItem.TreeEntry) item).toString());
   }
 
-  /** The probe for a record of database 0, at any feature level. */
+  /** The probe for a record of database 0. */
   static ImportProbe of(RecordId id) {
     String table = id.table().toUtf8();
     JsonWriter line =

@@ -43,7 +43,7 @@ public final class ImportSink implements ImportItem.Sink {
    * Sends by {@code rule}.
    *
    * @param redisAlone whether only Redis' clients have written the source
-   * @param unstored gets an item of each key or table with refused items, as far as that is known
+   * @param unstored gets an item of each key or table with refused items
    */
   public ImportSink(
       CommandSession session,
@@ -53,7 +53,7 @@ public final class ImportSink implements ImportItem.Sink {
       Consumer<ImportItem> unstored) {
     this.session = session;
     this.rule = rule;
-    this.calls = new ImportCalls(session, target, redisAlone, unstored);
+    this.calls = new ImportCalls(session, redisAlone, unstored);
     this.keptLists = new KeptLists(target);
   }
 
@@ -122,9 +122,7 @@ public final class ImportSink implements ImportItem.Sink {
 
   private void add(List<Item> more) {
     long bytes = more.stream().mapToLong(item -> item.encoded().length()).sum();
-    if (itemBytes + bytes > CALL_BYTES
-        || items.size() + more.size() > CALL_ITEMS
-        || endsCutList(more.get(0))) {
+    if (itemBytes + bytes > CALL_BYTES || items.size() + more.size() > CALL_ITEMS) {
       sendRecords();
     }
     items.addAll(more);
@@ -132,20 +130,6 @@ public final class ImportSink implements ImportItem.Sink {
     if (itemBytes >= CALL_BYTES) {
       sendRecords();
     }
-  }
-
-  /**
-   * At earlier levels, only the counts of a request of its own tell what became of a list's rest.
-   */
-  private boolean endsCutList(Item next) {
-    return continues
-        && !items.isEmpty()
-        && items
-            .get(0)
-            .ofList()
-            .filter(first -> !first.beginsList() && !next.read().continues(first))
-            .isPresent()
-        && !calls.canContinue();
   }
 
   /** Creates a tree, unless it exists. */

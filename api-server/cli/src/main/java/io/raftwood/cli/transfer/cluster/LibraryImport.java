@@ -9,7 +9,6 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Family;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.script.LibraryArchive;
@@ -50,22 +49,12 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
     return PrintableBytes.escaped("the library " + name(text) + " is not imported: " + why);
   }
 
-  /** Whether the cluster can have libraries; warns if not. */
-  public boolean isPossible() {
-    int level = Feature.FUNCTIONS.level();
-    boolean possible = new TargetKeys(session).has(level);
-    if (!possible) {
-      warn.accept("functions are not imported: FCALL needs feature level " + level);
-    }
-    return possible;
-  }
-
   /**
    * Stores the libraries with these {@code texts}; those that exist only to {@code replace} them.
    */
   public ImportCounts put(List<Bytes> texts, boolean replace) {
     ImportCounts counts = ImportCounts.NONE;
-    List<Bytes> left = texts.isEmpty() || !isPossible() ? List.of() : texts;
+    List<Bytes> left = texts;
     // A function may have moved here from a library that is replaced later.
     for (int before = Integer.MAX_VALUE; left.size() < before; ) {
       before = left.size();
@@ -113,7 +102,7 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
 
   /** Describes those of {@code texts} that the cluster does not have. */
   public List<String> differing(List<Bytes> texts) {
-    if (texts.isEmpty() || !isPossible()) {
+    if (texts.isEmpty()) {
       return List.of();
     }
     Map<String, Bytes> present = present();

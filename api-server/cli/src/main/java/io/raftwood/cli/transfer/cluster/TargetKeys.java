@@ -9,8 +9,6 @@ import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
-import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,40 +26,8 @@ public final class TargetKeys {
 
   private final CommandSession session;
 
-  /** The cluster's feature level; 0 until it is needed. */
-  private int knownLevel;
-
   public TargetKeys(CommandSession session) {
     this.session = session;
-  }
-
-  /** Whether the cluster has the feature level {@code needed}; that of objects is assumed. */
-  public boolean has(int needed) {
-    return needed <= Feature.OBJECTS.level() || level() >= needed;
-  }
-
-  private int level() {
-    if (knownLevel == 0) {
-      knownLevel = session.status().featureLevel();
-    }
-    return knownLevel;
-  }
-
-  /** Checks the feature level: older builds ignore {@code db}, and would remove keys of db 0. */
-  public void requireDatabases() {
-    require(Feature.DATABASES, "databases other than 0");
-  }
-
-  /** Fails unless the cluster has the {@code feature} that the things called {@code what} need. */
-  public void require(Feature feature, String what) {
-    int level = level();
-    if (!feature.isEnabledAt(level)) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          ("nothing was imported: %s need feature level %d, the cluster has %d;"
-                  + " 'raftwood admin level' says what is missing")
-              .formatted(what, feature.level(), level));
-    }
   }
 
   /** Those of {@code names} that exist in {@code database}. */
@@ -69,7 +35,7 @@ public final class TargetKeys {
     return present(database, names, false);
   }
 
-  /** Those of {@code names} that are lists; older nodes return keys of other types too. */
+  /** Those of {@code names} that are lists. */
   List<Bytes> lists(int database, List<Bytes> names) {
     return present(database, names, true);
   }

@@ -16,7 +16,6 @@ import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.ImportInput;
 import io.raftwood.cli.transfer.state.StateLock;
-import io.raftwood.level.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -167,9 +166,6 @@ public final class PartImport {
   }
 
   private ImportFile open(boolean writes) throws IOException {
-    if (rule.isOfWholeKeys() || !writes) {
-      target.require(Feature.WHOLE_KEY_IMPORTS, "a backup, --keep-existing and --dry-run");
-    }
     unfinished.warnings().forEach(session::warn);
     if (!input.isBackup()) {
       if (writes && room.hasLimits() && !input.isRepeatable()) {

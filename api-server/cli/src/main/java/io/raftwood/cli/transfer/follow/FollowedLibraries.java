@@ -46,7 +46,7 @@ record FollowedLibraries(
     if (!wanted) {
       warn.accept(LibraryImport.SELECTED);
     }
-    return wanted && new LibraryImport(cluster.session(), warn).isPossible();
+    return wanted;
   }
 
   private void apply(List<Bytes> command) {

@@ -34,7 +34,6 @@ import io.raftwood.cli.transfer.source.RedisAddress;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.cli.transfer.state.TransferState;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import java.io.IOException;
 import java.io.InputStream;
@@ -233,13 +232,6 @@ public final class RedisFollow {
   }
 
   private void prepare() throws IOException {
-    if (!new TargetKeys(session).has(Feature.FIELD_EXPIRY.level())) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "--follow needs feature level "
-              + Feature.FIELD_EXPIRY.level()
-              + "; 'raftwood admin level' says what is missing");
-    }
     scope.databases().values().forEach(this::requireEmpty);
     requireSource();
     directory.clear();

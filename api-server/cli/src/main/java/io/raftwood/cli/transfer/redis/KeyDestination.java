@@ -50,9 +50,7 @@ public abstract sealed class KeyDestination permits KeyWrites, KeyComparison {
       RedisPosition.Source source, String pattern, TransferProgress pace, Runnable copy) {
     DatabaseChoice choice = position.choice();
     List<Integer> databases = choice.targets(source.databases());
-    if (!databases.equals(List.of(0))) {
-      target.requireDatabases();
-    }
+
     position.begin(
         source.name() + choice.description() + " " + mode + " " + pattern, source, target);
     if (pattern.equals("*")) {

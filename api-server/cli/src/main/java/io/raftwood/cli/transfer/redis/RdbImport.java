@@ -2,13 +2,11 @@ package io.raftwood.cli.transfer.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.TransferProgress;
-import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.item.ItemSink;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.rdb.RdbElement;
 import io.raftwood.redis.rdb.RdbKey;
@@ -39,7 +37,7 @@ public final class RdbImport {
   private final TransferProgress pace;
   private final GlobPattern pattern;
   private final LongUnaryOperator expiries;
-  private final TargetKeys target;
+
   private final KeyDestination destination;
   private final Map<Bytes, Value> batch = new LinkedHashMap<>();
   private int batchKeys;
@@ -58,7 +56,7 @@ public final class RdbImport {
     this.position = destination.position;
     this.pace = pace;
     this.pattern = new GlobPattern(Bytes.utf8(pattern));
-    this.target = destination.target;
+
     this.destination = destination;
   }
 
@@ -130,14 +128,10 @@ public final class RdbImport {
     private long bytes;
     private long fieldExpiry;
     private boolean begun;
-    private Optional<String> refusal;
+    private Optional<String> refusal = Optional.empty();
 
     Value(RdbKey key) {
       this.key = key;
-      this.refusal =
-          key.type()
-              .filter(type -> !target.has(type.level()))
-              .map(type -> "a %s needs feature level %d".formatted(type.token(), type.level()));
     }
 
     boolean isWanted() {
@@ -173,11 +167,6 @@ public final class RdbImport {
     private void add(RdbElement read) {
       RdbElement element =
           new RdbElement(read.name(), read.value(), expiries.applyAsLong(read.expiryMillis()));
-      if (element.expiryMillis() != 0 && !target.has(Feature.FIELD_EXPIRY.level())) {
-        refusal =
-            Optional.of(
-                "a hash with expiring fields needs feature level " + Feature.FIELD_EXPIRY.level());
-      }
       if (refusal.isPresent() || !element.isLiveAt(System.currentTimeMillis())) {
         return;
       }

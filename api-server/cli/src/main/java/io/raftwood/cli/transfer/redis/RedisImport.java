@@ -68,7 +68,7 @@ public final class RedisImport {
     this.evictionAllowed = from.allowsEviction();
     this.before = new RedisInfo(source);
     this.headroom = new RedisHeadroom(source, before, evictionAllowed);
-    this.reads = new RedisReads(source, headroom, position, destination.target::has);
+    this.reads = new RedisReads(source, headroom, position);
     this.destination = destination;
   }
 

@@ -242,7 +242,7 @@ public final class RedisPosition {
     leftOut.add(choice.all() ? database() : 0, name, why);
   }
 
-  /** Counts what the target has rejected; at earlier feature levels it does not name the keys. */
+  /** Counts what the target has rejected. */
   void refused(long items) {
     kept.put(REFUSED, kept.getLongValue(REFUSED) + items);
   }

@@ -12,7 +12,6 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.rdb.RdbKey;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 
 /**
  * Reads keys of a Redis, many in each pipeline. A key that is missing from a result was reported to
@@ -50,7 +48,7 @@ final class RedisReads {
   private final RedisSource source;
   private final RedisHeadroom headroom;
   private final RedisPosition position;
-  private final IntPredicate hasLevel;
+
   private final boolean saysMoments;
   private final boolean fieldsExpire;
   private boolean refusesMulti;
@@ -58,12 +56,11 @@ final class RedisReads {
   /** The read state of the watched stream. */
   private Optional<RedisStreamReads> stream = Optional.empty();
 
-  RedisReads(
-      RedisSource source, RedisHeadroom headroom, RedisPosition position, IntPredicate hasLevel) {
+  RedisReads(RedisSource source, RedisHeadroom headroom, RedisPosition position) {
     this.source = source;
     this.headroom = headroom;
     this.position = position;
-    this.hasLevel = hasLevel;
+
     this.saysMoments = source.knows("PEXPIRETIME");
     this.fieldsExpire = source.knows("HPEXPIRETIME");
   }
@@ -114,9 +111,6 @@ final class RedisReads {
       Optional<ObjectType> type = ObjectType.of(argument);
       if (type.equals(Optional.of(ObjectType.BLOOM))) {
         position.leftOut(name, RdbKey.FOREIGN_FILTER);
-      } else if (type.isPresent() && !hasLevel.test(type.get().level())) {
-        position.leftOut(
-            name, "a %s needs feature level %d".formatted(argument, type.get().level()));
       } else if (type.isPresent() || argument.equals("string")) {
         types.put(name, type);
       } else if (argument.equals("none")) {
@@ -412,12 +406,6 @@ final class RedisReads {
             field -> expiries.put(field, times.hasNext() ? source.number(times.next()) : ABSENT));
     expiries.values().removeIf(time -> time == NO_EXPIRY);
     if (expiries.containsValue(ABSENT)) {
-      return Optional.empty();
-    }
-    if (!expiries.isEmpty() && !hasLevel.test(Feature.FIELD_EXPIRY.level())) {
-      position.leftOut(
-          piece.key().name(),
-          "a hash with expiring fields needs feature level " + Feature.FIELD_EXPIRY.level());
       return Optional.empty();
     }
     return Optional.of(
