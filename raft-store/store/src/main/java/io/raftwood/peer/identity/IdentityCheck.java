@@ -2,6 +2,7 @@ package io.raftwood.peer.identity;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.RefusalLog;
@@ -115,7 +116,7 @@ public final class IdentityCheck {
   }
 
   private Optional<String> refuse(LocalNode self, String host, String who) {
-    refusals.tell(host, printable("refused requests from " + host + ": it is " + who));
+    refusals.tell(host, PrintableBytes.escaped("refused requests from " + host + ": it is " + who));
     return Optional.of(
         "it is node '%s' of cluster %s".formatted(self.name(), self.clusterId().orElse("(none)")));
   }
@@ -127,7 +128,8 @@ public final class IdentityCheck {
           local.flatMap(self -> self.nodeAt(at)).map(name -> " '" + name + "'").orElse("");
       refusals.tell(
           at.toString(),
-          printable("node" + meant + " counts as down: another one replies at " + at + "; " + why));
+          PrintableBytes.escaped(
+              "node" + meant + " counts as down: another one replies at " + at + "; " + why));
     }
   }
 
@@ -148,10 +150,5 @@ public final class IdentityCheck {
   private static boolean admitsNewcomers(int tag) {
     return tag == PeerMessageKind.CLUSTER_COMMAND.tag()
         || tag == PeerMessageKind.FEATURE_LEVEL.tag();
-  }
-
-  /** The other node's words are logged. */
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cntrl}", " ");
   }
 }
