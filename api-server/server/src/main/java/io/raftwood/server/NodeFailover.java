@@ -6,7 +6,6 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.placement.ZoneRule;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
@@ -168,7 +167,7 @@ final class NodeFailover {
   private void greet() {
     List<NodeRecord> nodes = node.cluster.nodes();
     Optional<GroupRecord> first = node.cluster.groupOfSlot(0);
-    if (first.isEmpty() || !Feature.SENTINEL_PORT.isEnabledAt(node.levels.level())) {
+    if (first.isEmpty()) {
       return;
     }
     Set<String> members = nodes.stream().map(NodeRecord::name).collect(Collectors.toSet());
@@ -206,7 +205,7 @@ final class NodeFailover {
     }
   }
 
-  /** No build prefers a node that says it is warming up as a leader. */
+  /** No node prefers one that says it is warming up as a leader. */
   private void repelLeadership() {
     if (stopping) {
       WarmingNodes.tell(
@@ -224,12 +223,10 @@ final class NodeFailover {
   private Hello own(List<NodeRecord> nodes) {
     RedisConfig redis = config.redis();
     String host = redis.announceHost().orElseGet(() -> host(nodes));
-    return hello(config.node().name(), state(), host, redis, node.levels.level());
+    return hello(config.node().name(), state(), host, redis);
   }
 
-  /** Cluster ports are told only at a {@code level} at which all nodes can read them. */
-  static Hello hello(String name, Hello.State state, String host, RedisConfig redis, int level) {
-    boolean told = Feature.CLUSTER_PORT.isEnabledAt(level);
+  static Hello hello(String name, Hello.State state, String host, RedisConfig redis) {
     return new Hello(
         name,
         state,
@@ -237,11 +234,11 @@ final class NodeFailover {
         new Hello.Ports(
             redis.announced(RedisConfig.PORT),
             redis.announced(RedisConfig.SENTINEL_PORT),
-            told ? redis.announced(RedisConfig.CLUSTER_PORT) : 0),
+            redis.announced(RedisConfig.CLUSTER_PORT)),
         new Hello.Ports(
             redis.announced(RedisConfig.TLS_PORT),
             redis.announced(RedisConfig.SENTINEL_TLS_PORT),
-            told ? redis.announced(RedisConfig.CLUSTER_TLS_PORT) : 0),
+            redis.announced(RedisConfig.CLUSTER_TLS_PORT)),
         Hello.Choice.NONE);
   }
 

@@ -69,8 +69,7 @@ final class NodeRedis {
         new ClusterPort(
             failover.election,
             config.node().name(),
-            name -> node.cluster.node(name).map(NodeRecord::zone).filter(zone -> !zone.isEmpty()),
-            node.levels::likelyLevel);
+            name -> node.cluster.node(name).map(NodeRecord::zone).filter(zone -> !zone.isEmpty()));
     this.node = node;
     RedisService service =
         new RedisService(
@@ -98,8 +97,7 @@ final class NodeRedis {
             config.node().name(),
             name -> node.board.report(name, StatusBoard.FRESH).isPresent(),
             config.node().dataDir(),
-            node.disks.space()::spareBytes,
-            node.levels::level));
+            node.disks.space()::spareBytes));
     http.serveRedis(new RedisGateway(endpoint));
   }
 
@@ -125,7 +123,6 @@ final class NodeRedis {
         node.runtime.transport(),
         events,
         node.runtime.ticker(),
-        node.levels::level,
         () ->
             !node.membership.meta().users().confirmed()
                 && Feature.PINS.isEnabledAt(node.levels.likelyLevel()));
@@ -142,7 +139,6 @@ final class NodeRedis {
                 .filter(name -> !failover.election.isStopping(name))
                 .collect(Collectors.toSet()),
         node.machines.expired(),
-        node.levels::likelyLevel,
         limits);
   }
 

@@ -112,19 +112,19 @@ public record Invocation(
         arguments, database, owned, drawnSeed, mode, by, flushable, allowed, channels, json);
   }
 
-  /** A copy that may flush {@code databases}. Only the builds of feature level 7 can decode it. */
+  /** A copy that may flush {@code databases}. */
   public Invocation flushing(int databases) {
     return new Invocation(
         arguments, database, slots, seed, mode, route, databases, allowed, channels, json);
   }
 
-  /** A copy for a confined user. Databases need feature level 7, and channels 8. */
+  /** A copy for a confined user. */
   Invocation confinedTo(DatabaseSet databases, ChannelSet usable) {
     return new Invocation(
         arguments, database, slots, seed, mode, route, flushable, databases, usable, json);
   }
 
-  /** A copy whose script knows the commands of JSON, which needs feature level 9. */
+  /** A copy whose script knows the commands of JSON. */
   public Invocation withJson() {
     return new Invocation(
         arguments, database, slots, seed, mode, route, flushable, allowed, channels, true);

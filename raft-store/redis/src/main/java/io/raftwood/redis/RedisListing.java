@@ -79,8 +79,8 @@ public sealed interface RedisListing extends RedisCommand {
   record AnyKey() implements RedisListing {}
 
   /**
-   * For each database two numbers: its {@link Size}, and how many keys have an expiry, or -1 if
-   * there are too many to count: {@code INFO keyspace}.
+   * For each database two numbers: its {@link Size}, and how many keys have an expiry: {@code INFO
+   * keyspace}.
    */
   record Sizes() implements RedisListing {}
 

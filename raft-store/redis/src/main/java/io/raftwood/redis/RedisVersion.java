@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 
 /**
  * The version of Redis that clients and scripts are told. Libraries choose their commands by it.
@@ -8,6 +9,9 @@ import io.raftwood.level.Feature;
 public enum RedisVersion {
   V7_0("7.0.15", 0x07000f),
   V7_4("7.4.0", 0x070400);
+
+  /** What clients are told. A script that is replayed has the version of its entry's level. */
+  public static final RedisVersion SERVED = at(FeatureLevel.OLDEST_SERVED);
 
   private final String text;
   private final int number;

@@ -27,10 +27,6 @@ public final class ScannedNames {
     this.memory = memory;
   }
 
-  public List<Bytes> names() {
-    return List.copyOf(names);
-  }
-
   public ScanPosition end() {
     return end;
   }

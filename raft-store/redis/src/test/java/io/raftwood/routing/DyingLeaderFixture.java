@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
@@ -55,8 +54,8 @@ abstract class DyingLeaderFixture {
       new RequestRouter(
           network, group -> Optional.empty(), network, timer, PATIENCE, SILENCE, query -> true);
   InMemoryRedis group = new InMemoryRedis();
-  int level = Feature.PLAIN_RETRIES.level();
-  final RetryKeys keys = new RetryKeys(() -> level);
+
+  final RetryKeys keys = new RetryKeys();
   final RedisStore store =
       new ReplicatedRedisStore(new KeyedWrites(router, keys), group, any -> false);
 

@@ -8,13 +8,11 @@ import io.raftwood.change.Event;
 import io.raftwood.change.Message;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.apply.EntryApplier;
-import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.OverloadedException;
@@ -27,7 +25,6 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.codec.RedisReplyCodec;
-import io.raftwood.redis.machine.RedisMachine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,10 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes of Redis clients at a node whose leader applies them and dies before it answers. */
 class RedisFailoverTest extends DyingLeaderFixture {
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.RELEASE_1_0, FeatureLevel.RELEASE_1_1})
-  void aTransactionIsAppliedOnceAndGetsItsReply(int clusterLevel) {
-    level = clusterLevel;
+  @Test
+  void aTransactionIsAppliedOnceAndGetsItsReply() {
+
     List<Event> events = new ArrayList<>();
     group.onEvents(events::addAll);
     assertThat(ask(multi(INCR, command("publish", "news", "hello"))))
@@ -68,10 +64,9 @@ class RedisFailoverTest extends DyingLeaderFixture {
         .isEqualTo(new RedisReply.Array(List.of(number(2))));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.RELEASE_1_0, FeatureLevel.RELEASE_1_1})
-  void pipelinedScriptsAreAppliedOnceAndInOrder(int clusterLevel) {
-    level = clusterLevel;
+  @Test
+  void pipelinedScriptsAreAppliedOnceAndInOrder() {
+
     assertThat(pipeline(SCRIPT, SCRIPT, SCRIPT))
         .extracting(reply -> reply.join().value())
         .containsExactly(number(1), number(2), number(3));
@@ -175,9 +170,6 @@ class RedisFailoverTest extends DyingLeaderFixture {
     group.apply(new KernelCommand.RaiseLevel(Feature.PLAIN_RETRIES.level()).toCommand());
     group.apply(sent(2));
     assertThat(group.call("INCR", "n")).isEqualTo(number(4));
-    LevelGate gate = new LevelGate("data-0", List.of(new RedisMachine()));
-    assertThat(List.of(sent(0), sent(2)))
-        .allMatch(command -> gate.refusal(command, Feature.TRANSACTION_RETRIES.level()).isEmpty());
   }
 
   @Test
@@ -236,13 +228,6 @@ class RedisFailoverTest extends DyingLeaderFixture {
           .isEqualTo(Bytes.EMPTY);
     }
     assertThat(resultAndExpiryRows()).isEqualTo(4);
-  }
-
-  @Test
-  void atLevel6APipelineWithAPlainWriteIsNotSentAgain() {
-    level = Feature.TRANSACTION_RETRIES.level();
-    pipeline(SCRIPT, INCR).forEach(RedisFailoverTest::assertUnknown);
-    assertThat(network.asked).containsExactly("node1");
   }
 
   @Test
@@ -314,20 +299,6 @@ class RedisFailoverTest extends DyingLeaderFixture {
     group.pass(EntryApplier.IDEMPOTENCY_MILLIS + 60_000);
     group.call("SET", "other", "1");
     assertThat(resultAndExpiryRows()).isZero();
-  }
-
-  @Test
-  void atLevel6APlainWriteStoresNoResult() {
-    level = Feature.TRANSACTION_RETRIES.level();
-    assertUnknown(store.execute(command("set", "k", "v"), options(Optional.empty())));
-    assertThat(resultAndExpiryRows()).isZero();
-  }
-
-  @Test
-  void belowTheLevelATransactionHasNoKey() {
-    level = Feature.TRANSACTION_RETRIES.level() - 1;
-    assertUnknown(store.execute(multi(INCR), options(Optional.empty())));
-    assertThat(sent(0).idempotencyKey()).isEmpty();
   }
 
   @Test

@@ -7,32 +7,24 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 
 /** The writers of this process, which lend their {@link RetryKey}s to commands. Thread-safe. */
 public final class RetryKeys {
   /** Bounds the results that a group keeps for this process; further commands get no key. */
   static final int WRITERS_MAX = 16_384;
 
-  private final IntSupplier clusterLevel;
   private final UUID process = UUID.randomUUID();
   private final BitSet busy = new BitSet();
   private long sequence;
 
   private record Turn(int writer, long sequence) {}
 
-  /** Writers that follow the cluster's feature level. */
-  public RetryKeys(IntSupplier clusterLevel) {
-    this.clusterLevel = clusterLevel;
-  }
-
   /**
    * Calls {@code send} with a new key, whose writer is busy until the returned future completes.
-   * There is no key while the cluster is below {@code level}, or all writers are busy.
+   * There is no key while all writers are busy.
    */
-  public <T> CompletableFuture<T> lend(
-      int level, Function<Optional<Bytes>, CompletableFuture<T>> send) {
-    Optional<Turn> turn = clusterLevel.getAsInt() >= level ? begin() : Optional.empty();
+  public <T> CompletableFuture<T> lend(Function<Optional<Bytes>, CompletableFuture<T>> send) {
+    Optional<Turn> turn = begin();
     if (turn.isEmpty()) {
       return send.apply(Optional.empty());
     }

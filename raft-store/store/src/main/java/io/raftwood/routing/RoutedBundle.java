@@ -2,7 +2,6 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
@@ -335,7 +334,6 @@ final class RoutedBundle implements Bundle {
     }
     return keys.get()
         .lend(
-            Feature.PLAIN_RETRIES.level(),
             key -> {
               options.origins().accept(RetryKey.origin(key));
               return router.write(first.owner(), command.withKey(key), options);

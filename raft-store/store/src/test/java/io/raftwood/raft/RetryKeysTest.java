@@ -3,7 +3,6 @@ package io.raftwood.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class RetryKeysTest {
-  private final RetryKeys keys = new RetryKeys(() -> Feature.TRANSACTION_RETRIES.level());
+  private final RetryKeys keys = new RetryKeys();
 
   @Test
   void aWriterIsLentToOneCommandAtATimeAndTheirNumberIsBounded() {
@@ -19,29 +18,22 @@ class RetryKeysTest {
     List<RetryKey> lent = new ArrayList<>();
     for (int i = 0; i < RetryKeys.WRITERS_MAX; i++) {
       outcomes.add(new CompletableFuture<>());
-      lent.add(lend(Feature.TRANSACTION_RETRIES.level(), outcomes.get(i)).orElseThrow());
+      lent.add(lend(outcomes.get(i)).orElseThrow());
     }
     assertThat(lent.stream().map(RetryKey::writer).distinct().count()).isEqualTo(lent.size());
-    assertThat(lend(Feature.TRANSACTION_RETRIES.level(), new CompletableFuture<>())).isEmpty();
+    assertThat(lend(new CompletableFuture<>())).isEmpty();
 
     outcomes.get(7).completeExceptionally(new IllegalStateException("failed"));
 
-    RetryKey next =
-        lend(Feature.TRANSACTION_RETRIES.level(), new CompletableFuture<>()).orElseThrow();
+    RetryKey next = lend(new CompletableFuture<>()).orElseThrow();
     assertThat(next.writer()).isEqualTo(lent.get(7).writer());
     assertThat(next.sequence()).isGreaterThan(lent.get(7).sequence());
   }
 
-  @Test
-  void belowTheLevelThereIsNoKey() {
-    assertThat(lend(Feature.PLAIN_RETRIES.level(), new CompletableFuture<>())).isEmpty();
-  }
-
-  private Optional<RetryKey> lend(int level, CompletableFuture<Void> outcome) {
+  private Optional<RetryKey> lend(CompletableFuture<Void> outcome) {
     List<Optional<Bytes>> given = new ArrayList<>();
     var unused =
         keys.lend(
-            level,
             key -> {
               given.add(key);
               return outcome;

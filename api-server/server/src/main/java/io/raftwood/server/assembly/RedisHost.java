@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,7 +17,6 @@ import java.util.function.LongSupplier;
  *
  * @param life tells this start of the node from its earlier ones
  * @param replicas those that run here, by the name of their group
- * @param level the cluster's feature level
  * @param mayLackPins whether the cluster may have pins that this node has not read yet
  */
 public record RedisHost(
@@ -31,5 +29,4 @@ public record RedisHost(
     PeerTransport transport,
     EventFeed events,
     ScheduledExecutorService timer,
-    IntSupplier level,
     BooleanSupplier mayLackPins) {}

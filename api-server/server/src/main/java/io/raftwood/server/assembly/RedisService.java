@@ -83,7 +83,6 @@ public final class RedisService {
         host.router(),
         groups,
         group -> host.replicas().apply(group).filter(RaftGroup::leads).isPresent(),
-        host.level(),
         executor);
   }
 
@@ -98,13 +97,12 @@ public final class RedisService {
   }
 
   private RedisBackend backend(RedisConfig config, LimitGate limits) {
-    RetryKeys keys = new RetryKeys(host.level());
+    RetryKeys keys = new RetryKeys();
     StorePolicy policy =
         new StorePolicy(
             config::mayFlush,
             config.crossGroupWrites(),
             config.workMax(),
-            host.level(),
             () -> host.cluster().map().filter(ClusterMap::json).isPresent());
     return new RedisBackend(
         new ReplicatedRedisStore(

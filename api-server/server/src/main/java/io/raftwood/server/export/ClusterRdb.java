@@ -3,7 +3,6 @@ package io.raftwood.server.export;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.failure.DiskFullException;
@@ -20,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,7 +32,6 @@ import org.slf4j.LoggerFactory;
  * @param self this node's name
  * @param isUp whether a node is heard from
  * @param spareBytes what the disk of {@code spoolDirectory} takes before writes are rejected
- * @param level the cluster's feature level
  */
 public record ClusterRdb(
     PeerTransport transport,
@@ -42,8 +39,7 @@ public record ClusterRdb(
     String self,
     Predicate<String> isUp,
     Path spoolDirectory,
-    LongSupplier spareBytes,
-    IntSupplier level)
+    LongSupplier spareBytes)
     implements SyncCommands.Source {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterRdb.class);
 
@@ -90,7 +86,7 @@ public record ClusterRdb(
   private String write(
       ClusterViews views, List<ClusterViews.Open> groups, RdbWriter writer, Runnable afterPage) {
     for (ClusterViews.Open group : groups) {
-      if (group.group().firstSlot() == 0 && Feature.FUNCTIONS.isEnabledAt(level.getAsInt())) {
+      if (group.group().firstSlot() == 0) {
         views
             .page(group, Family.REDIS.id(), Bytes.EMPTY)
             .items()

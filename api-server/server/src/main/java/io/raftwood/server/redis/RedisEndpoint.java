@@ -119,7 +119,7 @@ public final class RedisEndpoint {
   /**
    * Composes the endpoint; binds nothing yet.
    *
-   * @param node the node's state, for Sentinel, {@code INFO} and {@code SELECT}
+   * @param node the node's state, for Sentinel, {@code INFO} and {@code CONFIG}
    */
   public RedisEndpoint(
       RedisSettings settings,
@@ -142,11 +142,9 @@ public final class RedisEndpoint {
             node.cutOff(),
             node.heard(),
             node.expired(),
-            node.level(),
             node.limits());
     RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expired());
-    this.sync =
-        new SyncCommands(view, session -> clients.find(session.id()).isPresent(), shared.audit());
+    this.sync = new SyncCommands(session -> clients.find(session.id()).isPresent(), shared.audit());
     Dispatcher dispatcher = new Dispatcher(backend, scripts, shared.longReads(), memory, registry);
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));
@@ -166,11 +164,10 @@ public final class RedisEndpoint {
       SharedContext shared,
       RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
-    own.addAll(LoginCommands.all(view::redisVersion));
+    own.addAll(LoginCommands.all());
     own.add(metrics.monitors().command(clients::kill));
     TrackingCommands tracking =
-        new TrackingCommands(
-            invalidator, view, clients::find, shared.settings().timeouts().request());
+        new TrackingCommands(invalidator, clients::find, shared.settings().timeouts().request());
     own.add(ClientCommands.command(clients::sessions, clients::kill, tracking, shared.replies()));
     KeyspaceInfo.Sections info =
         new InfoCommand(
@@ -250,8 +247,7 @@ public final class RedisEndpoint {
     listen(Kind.REDIS, Kind.REDIS_TLS, settings.redis(), redis());
     RedisContext ofSentinel =
         context.with(
-            byName(sentinel.commands(view::redisVersion)),
-            new SubscriptionFence(context.shared(), () -> false));
+            byName(sentinel.commands()), new SubscriptionFence(context.shared(), () -> false));
     listen(
         Kind.SENTINEL,
         Kind.SENTINEL_TLS,

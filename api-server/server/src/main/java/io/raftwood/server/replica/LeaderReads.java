@@ -2,7 +2,6 @@ package io.raftwood.server.replica;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -43,12 +42,12 @@ public record LeaderReads(ClusterDirectory cluster, Function<String, Optional<JR
     }
     int database = command instanceof InDatabase wrapper ? wrapper.database() : 0;
     List<Bytes> keys = read.keys();
-    // Below that level some reads are refused, by a gate that looks at their encoding.
+
     return byLease(
         database,
         keys,
         (state, own) ->
-            own.size() == keys.size() && Feature.GENERIC_COMMANDS.isEnabledAt(state.level())
+            own.size() == keys.size()
                 ? Optional.of(RedisMachine.readBriefly(state, database, read))
                 : Optional.empty());
   }

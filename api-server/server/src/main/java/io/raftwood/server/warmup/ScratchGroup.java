@@ -68,7 +68,7 @@ final class ScratchGroup implements AutoCloseable {
   /** The nodes that take requests: the leader's, and one that forwards them. */
   static final List<String> NODES = List.of(LEADER, LEARNER);
 
-  static final IntSupplier LEVEL = () -> FeatureLevel.NEWEST;
+  private static final IntSupplier LEVEL = () -> FeatureLevel.NEWEST;
 
   private static final long MIB = 1 << 20;
   private static final RocksDbSettings STORAGE = new RocksDbSettings(MIB, 4 * MIB, MIB, 1);

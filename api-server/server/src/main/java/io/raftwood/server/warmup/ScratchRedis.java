@@ -53,9 +53,7 @@ final class ScratchRedis implements AutoCloseable {
                 name -> group.replicaOn(ScratchGroup.LEADER).map(JRaftGroup::events),
                 runtime.transport(),
                 group.eventBudget));
-    NodeView view =
-        new NodeView(
-            () -> true, () -> false, Set::of, group.machines.expired(), ScratchGroup.LEVEL);
+    NodeView view = new NodeView(() -> true, () -> false, Set::of, group.machines.expired());
     List<PrivatePort> ports = new ArrayList<>();
     for (NodeRecord node : group.cluster.nodes()) {
       RedisService service =
@@ -84,7 +82,6 @@ final class ScratchRedis implements AutoCloseable {
         (address, kind, request, timeout) -> blocking.get(address).serve(request),
         EventFeed.of(changes.orElseThrow()),
         runtime.ticker(),
-        ScratchGroup.LEVEL,
         () -> false);
   }
 

@@ -191,8 +191,6 @@ class ClusterPortTest {
     server.nanos.addAndGet(4_000_000_000L);
     assertThat(ask("CLUSTER SLOTS")).startsWith("-CLUSTERDOWN");
     assertThat(ask("CLUSTER INFO")).contains("state:fail");
-    server.hasLevel(8);
-    assertThat(ask("CLUSTER NODES")).contains("needs feature level 9, the cluster has 8");
     server.isCutOff();
     assertThat(client.send("HELLO\r\nPING\r\n").rest()).startsWith("-CLUSTERDOWN").hasLineCount(1);
     try (RespClient plain = server.connect()) {
@@ -210,10 +208,11 @@ class ClusterPortTest {
   }
 
   @Test
-  void aHelloWithoutClusterPortsKeepsTheFormatOfEarlierReleases() {
+  void aHelloIsSentWithClusterPortsAndReadWithoutThemToo() {
     Hello old = new Hello("n", State.READY, "h", new Ports(1, 2), new Ports(3, 4), Choice.NONE);
-    Bytes encoded = Hello.LAYOUT.encode(old);
-    assertThat(encoded.toHex()).isEqualTo("01016e00016800010002000300040000");
-    assertThat(Hello.LAYOUT.decode(encoded)).isEqualTo(old);
+    assertThat(Hello.LAYOUT.encode(old).toHex())
+        .isEqualTo("02016e000168" + "000100020000" + "000300040000" + "0000");
+    assertThat(Hello.LAYOUT.decode(Bytes.fromHex("01016e00016800010002000300040000")))
+        .isEqualTo(old);
   }
 }

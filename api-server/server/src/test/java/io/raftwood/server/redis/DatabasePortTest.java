@@ -40,23 +40,6 @@ class DatabasePortTest {
   }
 
   @Test
-  void belowLevelSixThereIsDatabaseZeroOnly() throws IOException {
-    server.hasLevel(5);
-    assertThat(ask("SELECT 0")).isEqualTo("+OK\r\n");
-    assertThat(ask("SELECT 1"))
-        .startsWith("-ERR DB index is out of range")
-        .contains("needs feature level 6, the cluster has 5");
-    assertThat(ask("CONFIG GET databases")).endsWith("\r\n$1\r\n1\r\n");
-    assertThat(ask("MULTI", "SELECT 1", "SET k v", "EXEC"))
-        .startsWith("*2\r\n-ERR ")
-        .endsWith("+OK\r\n");
-    assertThat(ask("CLIENT INFO")).contains(" db=0 ");
-    server.hasLevel(6);
-    assertThat(ask("SELECT 1", "CLIENT INFO")).contains(" db=1 ");
-    assertThat(ask("EXISTS k")).isEqualTo(":0\r\n");
-  }
-
-  @Test
   void aPipelinedSelectAppliesToTheCommandsAfterIt() throws IOException {
     ask("SET k 0", "SELECT 1", "SET k 1", "SELECT 0");
     client.send("GET k\r\nSELECT 1\r\nGET k\r\nGET k\r\nSELECT 0\r\nGET k\r\nGET k\r\n");

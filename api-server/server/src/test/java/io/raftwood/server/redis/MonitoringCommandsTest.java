@@ -122,11 +122,9 @@ class MonitoringCommandsTest {
   }
 
   @Test
-  void theVersionFollowsTheLevel() throws IOException {
+  void infoAndHelloTellTheSameVersion() throws IOException {
     assertThat(info()).containsEntry("redis_version", "7.4.0");
-    server.hasLevel(6);
-    assertThat(info()).containsEntry("redis_version", "7.0.15");
-    assertThat(client.ask("HELLO")).contains("7.0.15");
+    assertThat(client.ask("HELLO")).contains("7.4.0");
   }
 
   @Test

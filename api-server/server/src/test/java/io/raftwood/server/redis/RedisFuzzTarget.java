@@ -8,7 +8,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.ExpiryCounts;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.client.access.ConnectionUser;
@@ -67,12 +66,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 http.shared(),
                 backend.build(new FakeRedisStore()::bundle),
                 backend.pushes(),
-                new NodeView(
-                    () -> true,
-                    () -> false,
-                    Set::of,
-                    new ExpiryCounts(),
-                    () -> FeatureLevel.NEWEST),
+                new NodeView(() -> true, () -> false, Set::of, new ExpiryCounts()),
                 new PrometheusRegistry())
             .context();
     inputs = new FuzzInput(forms());

@@ -3,7 +3,6 @@ package io.raftwood.server.redis;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.kv.ExpiryCounts;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.gateway.RedisGateway;
@@ -42,7 +41,7 @@ public final class TestRedis implements AutoCloseable {
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
   private volatile boolean cutOff;
-  private volatile int level = FeatureLevel.NEWEST;
+
   private volatile Set<String> heard = Set.of();
 
   /** Under the rules of {@code settings}. */
@@ -87,12 +86,12 @@ public final class TestRedis implements AutoCloseable {
             http.shared(),
             backend.build(store::bundle),
             backend.pushes(),
-            new NodeView(() -> ready, () -> cutOff, () -> heard, expired, () -> level),
+            new NodeView(() -> ready, () -> cutOff, () -> heard, expired),
             registry);
     http.serveRedis(new RedisGateway(endpoint));
     endpoint.start(
         new SentinelPort(election, "mymaster"),
-        new ClusterPort(election, "n1", node -> Optional.ofNullable(zones.get(node)), () -> level));
+        new ClusterPort(election, "n1", node -> Optional.ofNullable(zones.get(node))));
   }
 
   void serveSync(SyncCommands.Source files) {
@@ -123,11 +122,6 @@ public final class TestRedis implements AutoCloseable {
   /** From now on the node cannot serve clients. */
   void isNotReady() {
     ready = false;
-  }
-
-  /** From now on the cluster has this feature level. */
-  public void hasLevel(int other) {
-    level = other;
   }
 
   /** From now on the node hears from {@code nodes}. */

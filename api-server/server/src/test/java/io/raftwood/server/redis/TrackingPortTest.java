@@ -7,7 +7,6 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import java.io.IOException;
@@ -171,9 +170,8 @@ class TrackingPortTest {
             ask(client, "MULTI; CLIENT TRACKINGINFO; EXEC").replaceAll("\\$\\d+\r\n", "").lines())
         .endsWith(
             "%3", "flags", "~3", "on", "bcast", "noloop", "redirect", ":0", "prefixes", "*1", "ab");
-    server.hasLevel(FeatureLevel.RELEASE_1_0);
-    assertThat(ask(client, "CLIENT TRACKING OFF; CLIENT TRACKING ON; CLIENT GETREDIR"))
-        .contains("feature level 7")
+    assertThat(ask(client, "CLIENT TRACKING OFF; CLIENT TRACKING ON OPTIN BCAST; CLIENT GETREDIR"))
+        .contains("-ERR ")
         .endsWith(":-1\r\n");
   }
 

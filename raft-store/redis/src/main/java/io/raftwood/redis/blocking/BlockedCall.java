@@ -219,7 +219,7 @@ public final class BlockedCall {
         ask(
             call.take(node.self(), serial, wait.isPresent(), carried),
             reply -> repliedCarrying(carried.get(), reply),
-            this::failedCarrying);
+            this::failed);
       }
     }
 
@@ -240,15 +240,6 @@ public final class BlockedCall {
         receipts.settled(carried);
       }
       replied(reply);
-    }
-
-    /** The node may learn of a new feature level later than its replica. */
-    private void failedCarrying(Throwable failure) {
-      if (failure instanceof LevelTooLowException) {
-        send();
-      } else {
-        failed(failure);
-      }
     }
 
     private void replied(RedisReply reply) {

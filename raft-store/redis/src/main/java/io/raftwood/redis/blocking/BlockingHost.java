@@ -2,7 +2,6 @@ package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.DatabaseKey;
@@ -71,17 +70,9 @@ public record BlockingHost(
     return replicas.leaderOf(group, locator::leaderOf);
   }
 
-  /** This node's replica of {@code group}, if it leads and can have blocking calls. */
+  /** This node's replica of {@code group}, if it leads. */
   Optional<RaftGroup> led(String group) {
-    return replicas
-        .find(group)
-        .filter(
-            replica -> replica.leads() && Feature.GENERIC_COMMANDS.isEnabledAt(replica.level()));
-  }
-
-  /** Whether a replica here shows that {@code group} has reached the feature {@code level}. */
-  boolean hasLevel(String group, int level) {
-    return replicas.find(group).filter(replica -> replica.level() >= level).isPresent();
+    return replicas.find(group).filter(RaftGroup::leads);
   }
 
   CompletableFuture<Bytes> send(String node, WaitMessage message) {

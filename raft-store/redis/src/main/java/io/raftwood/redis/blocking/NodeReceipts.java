@@ -1,7 +1,6 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.kv.KvGroups;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
@@ -135,7 +134,6 @@ final class NodeReceipts {
     return host.groups()
         .groupOf(key)
         .filter(group -> startsCarryPause(group.name()))
-        .filter(group -> host.hasLevel(group.name(), Feature.TAKE_AND_SETTLE.level()))
         .flatMap(group -> next(host.ownedBy(group), slotEpoch, Duration.ZERO))
         .filter(due -> due.command().outcomes().size() <= CARRIED_MAX);
   }

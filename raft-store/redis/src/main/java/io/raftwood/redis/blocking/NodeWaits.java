@@ -1,6 +1,5 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.level.Feature;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
@@ -176,14 +175,13 @@ final class NodeWaits {
 
   private List<WaitMessage.Entry> takeUnsent() {
     List<WaitMessage.Entry> entries = new ArrayList<>();
-    boolean mayOrder = host.hasLevel(group, Feature.ORDERED_WAITS.level());
+
     long bytes = 0;
     for (var each = unsent.values().iterator(); each.hasNext() && bytes < UPDATE_BYTES; ) {
       Wait wait = each.next();
       each.remove();
       long age = TimeUnit.NANOSECONDS.toMicros(Math.max(0, sentNanos - wait.sinceNanos()));
-      entries.add(
-          new WaitMessage.Entry(wait.id(), age, wait.awaited(), mayOrder && wait.ordered()));
+      entries.add(new WaitMessage.Entry(wait.id(), age, wait.awaited(), wait.ordered()));
       bytes += Awaited.bytes(wait.awaited());
     }
     return entries;

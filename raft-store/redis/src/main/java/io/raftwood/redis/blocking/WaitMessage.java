@@ -17,17 +17,9 @@ sealed interface WaitMessage {
 
   Layout<WaitMessage> FORMAT_2 = variants(true);
 
-  /** Format 2 is only for an update with an ordered wait. */
+  /** Nodes of 1.3.0 send format 1, unless an update has an ordered wait. */
   Layout<WaitMessage> LAYOUT =
-      f ->
-          f.field(
-              message -> message, f.count(WaitMessage::format, 1, 2) == 1 ? FORMAT_1 : FORMAT_2);
-
-  private static int format(WaitMessage message) {
-    return message instanceof Update update && update.waiting().stream().anyMatch(Entry::ordered)
-        ? 2
-        : 1;
-  }
+      f -> f.field(message -> message, f.count(message -> 2, 1, 2) == 1 ? FORMAT_1 : FORMAT_2);
 
   private static Layout<WaitMessage> variants(boolean withOrder) {
     Layout<Entry> entry =

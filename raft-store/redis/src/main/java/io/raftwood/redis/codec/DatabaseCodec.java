@@ -31,7 +31,7 @@ public final class DatabaseCodec {
   public record Wrapped(int database, int family, Bytes payload) {}
 
   /** Whether {@code payload} has the tag of {@link #wrap}. */
-  public static boolean isWrapped(Bytes payload) {
+  private static boolean isWrapped(Bytes payload) {
     return RedisFields.tagOf(payload) == WRAPPED;
   }
 

@@ -13,7 +13,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.ObjectRead;
@@ -61,22 +60,6 @@ final class ObjectReadCodec {
           new ObjectRead.CountCommon(RedisFields.readKeys(reader), least(0, reader.u64()));
       default -> readOfOne(reader, tag, readKey(reader));
     };
-  }
-
-  /** The feature level of groups that read {@code query}, which is about objects. */
-  static int level(Bytes query) {
-    if (RedisFields.tagOf(query) == PICK_NAME) {
-      return Feature.EVEN_RANDOM_KEYS.level();
-    }
-    if (RedisFields.tagOf(query) != LIST_NAMES) {
-      return Feature.OBJECTS.level();
-    }
-    try {
-      ObjectRead.ListNames names = (ObjectRead.ListNames) RedisReadCodec.decode(query);
-      return names.type().map(ObjectType::level).orElse(Feature.OBJECTS.level());
-    } catch (MalformedBytesException e) {
-      return Feature.OBJECTS.level();
-    }
   }
 
   private static ObjectRead readOfOne(ByteReader reader, int tag, Bytes key) {

@@ -7,7 +7,6 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Family;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
@@ -93,17 +92,6 @@ public final class RedisReadCodec {
     } catch (MalformedBytesException e) {
       return false;
     }
-  }
-
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that read {@code bytes}. */
-  public static int level(Bytes bytes) {
-    if (isOfObjects(bytes)) {
-      return ObjectReadCodec.level(bytes);
-    }
-    boolean ofWatch =
-        RedisFields.tagOf(bytes) == INSPECT
-            && bytes.at(bytes.length() - 1) == Trait.REVISION.ordinal();
-    return ofWatch ? Feature.LARGE_TRANSACTIONS.level() : Feature.REDIS_STRINGS.level();
   }
 
   private static RedisRead read(ByteReader reader, int tag) {

@@ -92,11 +92,6 @@ public final class RedisWriteCodec {
         || SortedSetWriteCodec.removes(tag);
   }
 
-  /** Whether {@code bytes} are a step of {@code FLUSHDB}. */
-  public static boolean isFlush(Bytes bytes) {
-    return RedisFields.tagOf(bytes) == FLUSH;
-  }
-
   /** Whether {@code bytes} are about the elements of an object. */
   public static boolean isOfObjects(Bytes bytes) {
     return RedisFields.tagOf(bytes) >= ObjectWriteCodec.TAGS_FROM;

@@ -8,11 +8,9 @@ import io.raftwood.kv.object.MeasuringWalk;
 import io.raftwood.kv.object.SizeSurvey.Weighed;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.storage.StorageView;
 import java.util.List;
@@ -67,7 +65,7 @@ final class DatabaseShard {
       meter.advance(rows, id.ownership().in(id.database()), Position.read(group).revision());
     }
     bytes = meter.bytes(rows);
-    if (steps && Feature.BYTE_COUNTS.isEnabledAt(LevelRow.read(group))) {
+    if (steps) {
       logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
     }
     mayEvict =
@@ -110,14 +108,14 @@ final class DatabaseShard {
       EvictionHost.Replica replica, UsageBoard board, VictimPool.Uses uses, long heapBytes) {
     StorageView rows = Databases.in(id.database(), replica.rows());
     long total = board.bytes(id.database());
-    boolean byAge = Feature.EVICTION_AGES.isEnabledAt(LevelRow.read(replica.rows()));
+
     UsageBoard.Rivals rivals =
-        byAge && !share.isOverdue(total, uses.clock().now())
-            ? board.rivals(id.database(), id.group(), age)
-            : UsageBoard.Rivals.NONE;
+        share.isOverdue(total, uses.clock().now())
+            ? UsageBoard.Rivals.NONE
+            : board.rivals(id.database(), id.group(), age);
     long wanted = idle ? share.next(bytes, Databases.size(0, rows), total, rivals) : 0;
     VictimPool.Batch batch = pool.choose(rows, uses, wanted, rivals.leastMillis(), heapBytes);
-    if (byAge && idle && total > Math.max(bytes, id.limit().bytes())) {
+    if (idle && total > Math.max(bytes, id.limit().bytes())) {
       // The other groups go by the age of the next victims.
       pool.refill(
           rows,
@@ -125,10 +123,7 @@ final class DatabaseShard {
           batch.victims().stream().map(Eviction.Victim::name).collect(Collectors.toSet()));
     }
     // They must not wait for a group whose evictions fail.
-    age =
-        byAge && !inFlight.isCompletedExceptionally()
-            ? pool.age(uses.clock())
-            : UsageReport.Age.UNKNOWN;
+    age = inFlight.isCompletedExceptionally() ? UsageReport.Age.UNKNOWN : pool.age(uses.clock());
     return batch.victims().isEmpty()
         ? CompletableFuture.completedFuture(0L)
         : remove(replica, batch, wanted);

@@ -12,7 +12,9 @@ import java.util.List;
  * @param reads of its clients since then: the hash of each key, with its slot
  */
 public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
+  /** Nodes of 1.3.0 send this format while they know no age. */
   private static final int PLAIN = 1;
+
   private static final int WITH_AGES = 2;
 
   private static final Layout<Age> AGE = f -> new Age(f.counter(Age::millis), f.flag(Age::orMore));
@@ -21,7 +23,7 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
 
   public static final Layout<UsageReport> LAYOUT =
       f -> {
-        int format = f.count(report -> report.hasAges() ? WITH_AGES : PLAIN, PLAIN, WITH_AGES);
+        int format = f.count(report -> WITH_AGES, PLAIN, WITH_AGES);
         return new UsageReport(
             f.list(UsageReport::parts, part(format)),
             f.counter(UsageReport::evicted),
@@ -59,7 +61,7 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
    * @param bytes without the keys that are being evicted
    * @param mayEvict false for a database 0 that may not be flushed
    * @param exhausted whether it has no key that the policy lets go
-   * @param age of its next victims; unknown below {@link io.raftwood.level.Feature#EVICTION_AGES}
+   * @param age of its next victims
    */
   public record Part(
       String group,
@@ -69,10 +71,6 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
       boolean mayEvict,
       boolean exhausted,
       Age age) {}
-
-  private boolean hasAges() {
-    return parts.stream().anyMatch(part -> !part.age().equals(Age.UNKNOWN));
-  }
 
   boolean isEmpty() {
     return parts.isEmpty() && evicted == 0 && reads.isEmpty();

@@ -5,7 +5,6 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.object.DatabaseFlush;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.Position;
@@ -100,15 +99,5 @@ public final class FlushMachine implements Machine {
   @Override
   public boolean adds(Bytes command) {
     return false;
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.ATOMIC_FLUSH.level();
-  }
-
-  @Override
-  public int queryLevel(Bytes query) {
-    return Feature.ATOMIC_FLUSH.level();
   }
 }

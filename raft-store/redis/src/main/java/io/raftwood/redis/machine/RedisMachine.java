@@ -209,10 +209,6 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static int genericLevel(Bytes payload) {
-    return specOf(payload).map(CommandSpec::level).orElse(Feature.GENERIC_COMMANDS.level());
-  }
-
   private static RedisReply reply(Supplier<RedisReply> work) {
     try {
       return work.get();
@@ -266,33 +262,15 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public int commandLevel(Bytes command) {
-    if (AllowanceCodec.isMarked(command)) {
-      return Math.max(
-          Feature.GENERIC_COMMANDS.level(), commandLevel(AllowanceCodec.unmarked(command)));
-    }
-    if (InvocationCodec.isInvocation(command)) {
-      return genericLevel(command);
-    }
-    if (DatabaseCodec.isWrapped(command)) {
-      return Feature.DATABASES.level();
-    }
-    if (RedisWriteCodec.isFlush(command)) {
-      return Feature.EVENTS.level();
-    }
-    return RedisWriteCodec.isOfObjects(command)
-        ? Feature.OBJECTS.level()
-        : Feature.REDIS_STRINGS.level();
+    return queryLevel(AllowanceCodec.unmarked(command));
   }
 
+  /** All newer commands are generic, and say {@linkplain CommandSpec#since when they came}. */
   @Override
   public int queryLevel(Bytes query) {
-    if (query.equals(DatabaseCodec.PURGE_LAGS)) {
-      return Feature.PURGE_LAGS.level();
-    }
-    if (DatabaseCodec.isWrapped(query) || query.equals(DatabaseCodec.SIZES)) {
-      return Math.max(Feature.DATABASES.level(), RedisReadCodec.level(unwrap(query).payload()));
-    }
-    return InvocationCodec.isInvocation(query) ? genericLevel(query) : RedisReadCodec.level(query);
+    return InvocationCodec.isInvocation(query)
+        ? specOf(query).map(CommandSpec::level).orElse(FeatureLevel.FIRST)
+        : FeatureLevel.FIRST;
   }
 
   @Override
@@ -349,12 +327,9 @@ public final class RedisMachine implements TransactionalMachine {
 
   /**
    * The {@code GET} replies for a prefix of {@code keys}, ending once the values total {@code
-   * bytesEnough}. Empty if the group's feature level lacks the command.
+   * bytesEnough}.
    */
   public static List<RedisReply> get(QueryContext context, List<Bytes> keys, int bytesEnough) {
-    if (!Feature.REDIS_STRINGS.isEnabledAt(context.level())) {
-      return List.of();
-    }
     KeyReader reader = new KeyReader(context);
     reader.prefetch(keys);
     List<RedisReply> replies = new ArrayList<>(keys.size());

@@ -304,12 +304,6 @@ public final class PubSub {
     }
   }
 
-  /** Closes all subscribers that have a subscription, and has the groups forget them. */
-  void closeAll(Reason reason) {
-    abandon(reason, unavailable());
-    send();
-  }
-
   /**
    * Closes all subscribers that may have been due a notification of an event with one of {@code
    * names}.
@@ -321,14 +315,9 @@ public final class PubSub {
     sendNext();
   }
 
-  /** A group's feature level is too low for the updates of {@code which}. */
-  synchronized void refused(Registration which, Throwable failure) {
-    if (registration.filter(which::equals).isPresent()) {
-      abandon(Reason.DROPPED, failure);
-    }
-  }
-
-  private void abandon(Reason reason, Throwable failure) {
+  /** Closes all subscribers that have a subscription, and has the groups forget them. */
+  void closeAll(Reason reason) {
+    Throwable failure = unavailable();
     List<Membership> all = index.all();
     List<CompletableFuture<Void>> waiting = new ArrayList<>();
     sent.ifPresent(members -> waiting.addAll(members.values()));
@@ -339,6 +328,7 @@ public final class PubSub {
     sent = Optional.empty();
     unregister();
     node.timer().execute(() -> waiting.forEach(future -> future.completeExceptionally(failure)));
+    send();
   }
 
   /** Passes on an event that follows the node's update {@code after} in its group. */

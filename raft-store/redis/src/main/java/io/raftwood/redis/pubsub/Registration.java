@@ -6,13 +6,11 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
 import io.raftwood.change.Message;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups.Group;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.pubsub.SubscriptionCommand.Count;
 import io.raftwood.redis.pubsub.SubscriptionCommand.Update;
 import io.raftwood.watch.EventFeed;
@@ -109,10 +107,7 @@ final class Registration {
             firstSlots.get(group), Family.SUBSCRIPTION.id(), command, options.plannedAt(slotEpoch))
         .whenComplete(
             (done, failure) -> {
-              Throwable cause = Futures.cause(failure);
-              if (cause instanceof LevelTooLowException) {
-                owner.refused(this, cause);
-              } else if (cause != null) {
+              if (failure != null) {
                 sendLater(group, serial);
               }
             });

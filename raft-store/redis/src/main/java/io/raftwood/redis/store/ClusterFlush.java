@@ -11,7 +11,6 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.redis.FlushCommand;
@@ -43,7 +42,7 @@ final class ClusterFlush {
   private final GroupClient client;
   private final KvGroups groups;
   private final FlushCommand command;
-  private final List<DatabaseClient> databases;
+
   private final Map<String, Long> indexes = new ConcurrentHashMap<>();
   private final Queue<SlotRange> flushed = new ConcurrentLinkedQueue<>();
 
@@ -59,18 +58,15 @@ final class ClusterFlush {
    * How a flush has ended.
    *
    * @param indexes by group, its first {@link Result#index}: the state before that index has all
-   *     keys. Lacks the groups that have not confirmed a removal, and all below feature level 8
+   *     keys. Lacks the groups that have not confirmed a removal
    */
   record Outcome(RedisReply reply, Map<String, Long> indexes) {}
 
   ClusterFlush(GroupClient client, KvGroups all, FlushCommand command) {
     this.client = client;
     this.command = command;
-    databases =
-        command.databases().numbers().stream()
-            .map(number -> new DatabaseClient(number, client, all))
-            .toList();
-    groups = databases.size() == 1 ? databases.get(0) : all;
+    List<Integer> databases = command.databases().numbers();
+    groups = databases.size() == 1 ? new DatabaseClient(databases.get(0), client, all) : all;
   }
 
   /** Fails as {@link GroupClient#write} if no key is known to be gone. */
@@ -90,7 +86,7 @@ final class ClusterFlush {
     return asked
         .thenCompose(done -> inAllGroups(options, this::flush))
         .exceptionally(this::fail)
-        .thenCompose(done -> reply(options))
+        .thenCompose(done -> reply())
         .thenApply(reply -> new Outcome(reply, new TreeMap<>(indexes)));
   }
 
@@ -178,14 +174,7 @@ final class ClusterFlush {
     }
   }
 
-  private CompletableFuture<RedisReply> reply(RequestOptions options) {
-    if (!failures.isEmpty() && failures.stream().allMatch(LevelTooLowException.class::isInstance)) {
-      if (!command.ifRedisAlone()) {
-        return KeyRemoval.run(databases, options);
-      }
-      failures.clear();
-      noteRefusal(Status.SHARED);
-    }
+  private CompletableFuture<RedisReply> reply() {
     Optional<Throwable> failure =
         failures.stream().min(Comparator.comparing(ClusterFlush::didNothing));
     if (indexes.isEmpty() && failure.isPresent()) {

@@ -10,15 +10,11 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.Slot;
 import io.raftwood.raft.WorkAccount;
-import io.raftwood.raft.failure.LevelTooLowException;
-import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.ScanPosition;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -27,7 +23,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
@@ -35,8 +30,6 @@ import java.util.function.LongConsumer;
 /** Executes a {@link RedisListing} across all groups, which must be known. Nothing blocks. */
 record KeyListing(
     GroupClient client, KvGroups groups, RequestOptions options, LongConsumer memory) {
-  /** The sample size from which {@code RANDOMKEY} chooses below level 8. */
-  private static final int CHOICE = 100;
 
   /** Fails as {@link KvGroups#query}. */
   CompletableFuture<Replicated<RedisReply>> reply(RedisListing listing) {
@@ -65,13 +58,13 @@ record KeyListing(
         .thenApply(sums -> new Replicated<>(sums, -1, false));
   }
 
-  /** Adds two arrays of numbers; a sum is -1 if a part is. */
+  /** Adds two arrays of numbers. */
   private static RedisReply sums(RedisReply one, RedisReply other) {
     List<RedisReply> sums = new ArrayList<>(((RedisReply.Array) one).replies());
     for (int i = 0; i < sums.size(); i++) {
       long first = ((RedisReply.Number) sums.get(i)).number();
       long second = ((RedisReply.Number) ((RedisReply.Array) other).replies().get(i)).number();
-      sums.set(i, new RedisReply.Number(first < 0 || second < 0 ? -1 : first + second));
+      sums.set(i, new RedisReply.Number(first + second));
     }
     return new RedisReply.Array(sums);
   }
@@ -118,14 +111,8 @@ record KeyListing(
   }
 
   private CompletableFuture<Replicated<RedisReply>> anyKey() {
-    return groups
-        .replanning(
-            options, planned -> shuffled(planned).thenCompose(order -> pick(order, planned)))
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof LevelTooLowException
-                    ? sample(ScanPosition.at(ThreadLocalRandom.current().nextInt(Slot.COUNT)), true)
-                    : CompletableFuture.failedFuture(failure));
+    return groups.replanning(
+        options, planned -> shuffled(planned).thenCompose(order -> pick(order, planned)));
   }
 
   /** The groups in a random order, in which each is first by its share of the keys. */
@@ -165,29 +152,5 @@ record KeyListing(
                   : CompletableFuture.completedFuture(new Replicated<>(key, -1, done.stale()));
             },
             options.executor());
-  }
-
-  /** For groups that cannot pick: one of the first names behind {@code from}. */
-  private CompletableFuture<Replicated<RedisReply>> sample(ScanPosition from, boolean wraps) {
-    RedisListing.Scan scan = new RedisListing.Scan(from, GlobPattern.ALL, CHOICE, Optional.empty());
-    return new SlotScan(client, groups, scan, options, memory)
-        .sample()
-        .thenComposeAsync(
-            found -> {
-              List<Bytes> names = found.value().names();
-              boolean ended = found.value().end().equals(ScanPosition.END);
-              if (!names.isEmpty() || ended && !wraps) {
-                return CompletableFuture.completedFuture(
-                    new Replicated<>(oneOf(names), -1, found.stale()));
-              }
-              return ended ? sample(ScanPosition.at(0), false) : sample(found.value().end(), wraps);
-            },
-            options.executor());
-  }
-
-  private static RedisReply oneOf(List<Bytes> names) {
-    return names.isEmpty()
-        ? RedisReply.NIL
-        : new RedisReply.Bulk(names.get(ThreadLocalRandom.current().nextInt(names.size())));
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.raft.Slot;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
@@ -103,7 +104,7 @@ final class KeySearch {
   }
 
   private CompletableFuture<Boolean> objects(ObjectScan walk) {
-    return walk.next()
+    return walk.next(KvLimits.PAGE_RECORDS_MAX, Slot.COUNT)
         .thenApply(
             names -> {
               take(names);

@@ -1,7 +1,6 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -26,7 +25,6 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
       return client.write(key, family, command, options);
     }
     return keys.lend(
-        plain ? Feature.PLAIN_RETRIES.level() : Feature.TRANSACTION_RETRIES.level(),
         retryKey -> {
           options.origins().accept(RetryKey.origin(retryKey));
           return client.write(key, family, command, options.withKey(retryKey));

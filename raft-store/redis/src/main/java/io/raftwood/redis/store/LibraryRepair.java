@@ -1,7 +1,6 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvGroups;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.ReadConsistency;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,7 @@ public final class LibraryRepair {
   private final LibrarySpread spread;
   private final KvGroups groups;
   private final Predicate<String> leads;
-  private final IntSupplier level;
+
   private final Executor executor;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile Deadline next = Deadline.after(Duration.ZERO);
@@ -38,17 +36,14 @@ public final class LibraryRepair {
   /** All groups of a slot epoch have had this version. */
   private record Spread(long version, int slotEpoch) {}
 
-  /** {@code leads} tells whether this node leads a group; {@code level} is the cluster's. */
+  /** {@code leads} tells whether this node leads a group. */
   public LibraryRepair(
-      GroupClient client,
-      KvGroups groups,
-      Predicate<String> leads,
-      IntSupplier level,
-      Executor executor) {
+      GroupClient client, KvGroups groups, Predicate<String> leads, Executor executor) {
+
     this.spread = new LibrarySpread(client, groups);
     this.groups = groups;
     this.leads = leads;
-    this.level = level;
+
     this.executor = executor;
   }
 
@@ -58,7 +53,6 @@ public final class LibraryRepair {
     List<KvGroups.Group> all = groups.groups();
     if (all.size() < 2
         || !leads.test(all.get(0).name())
-        || !Feature.FUNCTIONS.isEnabledAt(level.getAsInt())
         || !next.passed()
         || !running.compareAndSet(false, true)) {
       return;

@@ -1,9 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.scan.MergedPage;
 import io.raftwood.kv.scan.ScanCursor;
@@ -15,7 +13,6 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.RedisReadCodec;
@@ -23,21 +20,16 @@ import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
-/**
- * The names of the objects of all groups by slot, some at a time. A cluster whose level has no
- * objects has none. For one command.
- */
+/** The names of the objects of all groups by slot, some at a time. For one command. */
 final class ObjectScan implements MergedPage.Source<Bytes> {
-  private static final RedisReply NONE = new RedisReply.Array(List.of(RedisReply.NIL));
 
   private final GroupClient client;
 
   private final Optional<ObjectType> type;
   private final KvGroups groups;
   private SlotRange slots;
-  private int size = KvLimits.PAGE_RECORDS_MAX;
+  private int size;
   private RequestOptions options;
   private boolean more = true;
   private Bytes after = Bytes.EMPTY;
@@ -70,8 +62,13 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     return stale;
   }
 
-  /** The next names; perhaps none. Fails as {@link GroupClient#read}. */
-  CompletableFuture<List<Bytes>> next() {
+  /**
+   * The next names, perhaps none: looks at {@code count} objects of a group before {@code endSlot}.
+   * Fails as {@link GroupClient#read}.
+   */
+  CompletableFuture<List<Bytes>> next(int count, int endSlot) {
+    size = count;
+    slots = new SlotRange(slots.from(), endSlot);
     return groups.replanning(
         options,
         planned -> {
@@ -80,15 +77,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
         });
   }
 
-  /** Like {@link #next()}, but looks at {@code count} objects of a group before {@code endSlot}. */
-  CompletableFuture<List<Bytes>> next(int count, int endSlot) {
-    size = count;
-    slots = new SlotRange(slots.from(), endSlot);
-    return next();
-  }
-
-  /** Like {@link #next()}, but reads only {@code shards}. */
-  CompletableFuture<List<Bytes>> nextOf(List<Shard> shards) {
+  private CompletableFuture<List<Bytes>> nextOf(List<Shard> shards) {
     return (shards.size() == 1
             ? read(shards.get(0), Optional.empty())
             : MergedPage.read(shards, firstSlot(), size, this))
@@ -113,7 +102,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
       return CompletableFuture.completedFuture(new MergedPage.Part<>(List.of(), Optional.empty()));
     }
     ObjectRead query = new ObjectRead.ListNames(wanted, after, type, size);
-    return ask(client, shard.group().slots().from(), query, options, NONE).thenApply(this::take);
+    return ask(client, shard.group().slots().from(), query, options).thenApply(this::take);
   }
 
   @Override
@@ -139,24 +128,16 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
   /** How many objects the group of {@code slot} has. */
   static CompletableFuture<Replicated<RedisReply>> count(
       GroupClient client, int slot, RequestOptions options) {
-    return ask(client, slot, new ObjectRead.CountNames(), options, new RedisReply.Number(0));
+    return ask(client, slot, new ObjectRead.CountNames(), options);
   }
 
   private static CompletableFuture<Replicated<RedisReply>> ask(
-      GroupClient client, int slot, ObjectRead query, RequestOptions options, RedisReply none) {
+      GroupClient client, int slot, ObjectRead query, RequestOptions options) {
     return client
         .read(slot, new Query(Family.REDIS.id(), RedisReadCodec.encode(query)), options)
-        .handle(
-            (reply, failure) -> {
-              if (failure == null) {
-                return new Replicated<>(
-                    RedisReplyCodec.decode(reply.value()), reply.appliedIndex(), reply.stale());
-              }
-              Throwable cause = Futures.cause(failure);
-              if (cause instanceof LevelTooLowException) {
-                return new Replicated<>(none, -1, false);
-              }
-              throw new CompletionException(cause);
-            });
+        .thenApply(
+            reply ->
+                new Replicated<>(
+                    RedisReplyCodec.decode(reply.value()), reply.appliedIndex(), reply.stale()));
   }
 }

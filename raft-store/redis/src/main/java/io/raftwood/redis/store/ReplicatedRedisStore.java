@@ -308,7 +308,7 @@ public final class ReplicatedRedisStore implements GroupStore {
     }
     Optional<CompletableFuture<Replicated<RedisReply>>> sent =
         command instanceof GenericCommand script && script.has(CommandFlag.SCRIPT)
-            ? Optional.of(sendToDisks(script.inMode(policy.modeAtLimit()), key, slots, options))
+            ? Optional.of(sendToDisks(script.inMode(Mode.AT_LIMIT), key, slots, options))
             : sendToFullDisks(command, key, slots, options);
     return sent.orElseGet(() -> replied(limits.refuse(full)))
         .thenApply(
@@ -400,9 +400,6 @@ public final class ReplicatedRedisStore implements GroupStore {
     }
     int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
     RedisListing plain = listing instanceof RedisListing.Of of ? of.listing() : listing;
-    if (plain instanceof RedisListing.Scan scan) {
-      plain = scan.atLevel(policy.level().getAsInt());
-    }
     if (plain instanceof RedisListing.Clear clear) {
       return flushes.run(clear.databases(selected), options.alone());
     }

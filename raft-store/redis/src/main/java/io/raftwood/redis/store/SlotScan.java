@@ -1,7 +1,6 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.scan.ClusterScan;
@@ -13,7 +12,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
@@ -66,17 +64,6 @@ final class SlotScan {
     return each(Walk::count)
         .thenCompose(done -> each(Walk::finish))
         .thenApply(done -> new Replicated<>(matching.reply(), -1, stale));
-  }
-
-  /** The names of a step without the rest of its last slot. */
-  CompletableFuture<Replicated<ScannedNames>> sample() {
-    return each(Walk::count)
-        .thenCompose(
-            done ->
-                matching.names().isEmpty()
-                    ? each(Walk::finish)
-                    : CompletableFuture.completedFuture(null))
-        .thenApply(done -> new Replicated<>(matching, -1, stale));
   }
 
   private CompletableFuture<Void> each(Function<Walk, CompletableFuture<Boolean>> page) {
@@ -184,24 +171,17 @@ final class SlotScan {
 
     @Override
     CompletableFuture<List<Bytes>> page(int size) {
-      return read(size, endSlot())
-          .exceptionallyCompose(
-              failure ->
-                  Futures.cause(failure) instanceof LevelTooLowException
-                      ? read(size, Slot.COUNT)
-                      : CompletableFuture.failedFuture(failure))
+      Bytes prefix = scan.pattern().prefix();
+      return ClusterScan.page(
+              groups,
+              new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, endSlot()),
+              options)
           .thenApply(
               page -> {
                 stale |= page.stale();
                 rest = page.value().next();
                 return page.value().records().stream().map(key -> key.id().name()).toList();
               });
-    }
-
-    private CompletableFuture<Replicated<ClusterScan.Page>> read(int size, int end) {
-      Bytes prefix = scan.pattern().prefix();
-      return ClusterScan.page(
-          groups, new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, end), options);
     }
   }
 }

@@ -7,10 +7,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.Slot;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -48,7 +46,6 @@ class BlockedCallTest {
   private final List<ExecutorService> ioThreads =
       Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
   private int connections;
-  private volatile boolean refusesNewTakes;
   private InMemoryBlocking cluster = new InMemoryBlocking(true);
 
   private final class Client implements Caller {
@@ -91,11 +88,6 @@ class BlockedCallTest {
 
     @Override
     public CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command) {
-      Bytes name = ((GenericCommand) command).invocation().arguments().get(0);
-      if (refusesNewTakes && name.toUtf8().equals(InternalCommand.TAKE_AND_SETTLE.name())) {
-        refusesNewTakes = false;
-        return CompletableFuture.failedFuture(new LevelTooLowException("needs level 7"));
-      }
       return store.execute(command, TestOptions.INLINE);
     }
 
@@ -181,27 +173,6 @@ class BlockedCallTest {
         .filteredOn(WaitMessage.Wake.class::isInstance)
         .as("the leader wakes its own waits without a message")
         .hasSize(node.equals("n1") ? 0 : 1);
-  }
-
-  @Test
-  void olderNodesGetOnlyMessagesThatTheyKnow() {
-    cluster.showLevel(FeatureLevel.RELEASE_1_0);
-    List<Client> clients =
-        Stream.generate(() -> new Client("n2", "blpop q 0").blocked()).limit(3).toList();
-    cluster.call("rpush q a b c");
-    assertThat(clients).map(Client::reply).containsExactly("q a", "q b", "q c");
-    assertThat(cluster.messages()).isNotEmpty().allMatch(message -> message.at(0) == 1);
-  }
-
-  @Test
-  void aNodeThatLearnsOfANewLevelAfterItsReplicaStillPops() {
-    refusesNewTakes = true;
-    for (int job = 0; refusesNewTakes && job < 10_000; job++) {
-      cluster.call("rpush q a");
-      assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q a");
-    }
-    assertThat(refusesNewTakes).isFalse();
-    awaitSettled("");
   }
 
   @Test

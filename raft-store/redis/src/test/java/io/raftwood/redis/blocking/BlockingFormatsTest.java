@@ -54,13 +54,19 @@ class BlockingFormatsTest {
   }
 
   @Test
-  void messagesAreFixed() {
+  void messagesOfFormat1AreRead() {
     List<WaitMessage.Entry> waiting =
         List.of(new WaitMessage.Entry(4, 100, List.of(AWAITED), false));
-    check(
-        "update",
-        WaitMessage.LAYOUT,
-        new WaitMessage.Update(OWNER, "d", 5, true, waiting, List.of(3L)));
+    assertThat(Stream.of("update", "wake", "which start"))
+        .map(name -> WaitMessage.LAYOUT.decode(GOLDEN.get(name + " in format 1")))
+        .containsExactly(
+            new WaitMessage.Update(OWNER, "d", 5, true, waiting, List.of(3L)),
+            new WaitMessage.Wake(7, "d", List.of(4L)),
+            new WaitMessage.WhichStart());
+  }
+
+  @Test
+  void messagesAreFixed() {
     List<WaitMessage.Entry> ordered =
         List.of(new WaitMessage.Entry(4, 100, List.of(AWAITED), true));
     check(

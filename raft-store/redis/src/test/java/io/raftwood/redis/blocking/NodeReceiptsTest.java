@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryBlocking;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
@@ -46,14 +45,6 @@ class NodeReceiptsTest {
   void whatAFailedTakeHasCarriedIsSentAgain() {
     receipts.delivered(receipts.begin(List.of(KEY)), 1);
     assertThat(receipts.toCarry(KEY)).isPresent();
-    assertSettledByOneWrite();
-  }
-
-  @Test
-  void takesCarryNothingBelowTheirFeatureLevel() {
-    cluster.showLevel(FeatureLevel.RELEASE_1_0);
-    receipts.delivered(receipts.begin(List.of(KEY)), 1);
-    assertThat(receipts.toCarry(KEY)).isEmpty();
     assertSettledByOneWrite();
   }
 

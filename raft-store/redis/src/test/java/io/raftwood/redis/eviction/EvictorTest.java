@@ -16,7 +16,6 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.row.Catalogue;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.eviction.UsageReport.Age;
@@ -221,16 +220,6 @@ class EvictorTest {
     assertThat(node.keys(1)).isEqualTo(50);
   }
 
-  @Test
-  void reportsKeepTheFormatOfTheReleaseAtItsLevel() {
-    LimitedNode old = new LimitedNode(FeatureLevel.RELEASE_1_2);
-    fillHalf(old);
-    old.repeat(1, 150, "set more# " + VALUE);
-    old.rounds(2);
-    assertThat(old.gate.evictedKeys()).isPositive();
-    assertThat(old.sent).allMatch(report -> UsageReport.LAYOUT.encode(report).at(0) == 1);
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -347,8 +336,8 @@ class EvictorTest {
     UsageReport report =
         new UsageReport(
             List.of(new UsageReport.Part("g", 2, 3, 4, true, false, Age.UNKNOWN)), 5, List.of(6L));
-    assertThat(UsageReport.LAYOUT.encode(report).toHex())
-        .isEqualTo("01010167020304010005010000000000000006");
+    assertThat(UsageReport.LAYOUT.decode(Bytes.fromHex("01010167020304010005010000000000000006")))
+        .isEqualTo(report);
     UsageReport.Part aged = new UsageReport.Part("g", 2, 3, 4, true, false, new Age(7, false));
     assertThat(UsageReport.LAYOUT.encode(new UsageReport(List.of(aged), 0, List.of())).toHex())
         .isEqualTo("02010167020304010007000000");

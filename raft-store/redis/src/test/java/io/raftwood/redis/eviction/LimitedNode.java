@@ -1,5 +1,6 @@
 package io.raftwood.redis.eviction;
 
+import io.raftwood.raft.failure.GroupUnavailableException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -41,6 +42,9 @@ final class LimitedNode implements EvictionHost {
   final List<UsageReport> sent = new ArrayList<>();
   final ReplicatedRedisStore store;
   Optional<Boolean> allowFlush = Optional.empty();
+
+/** Whether the log takes measurements. Only objects of an old level need them. */
+boolean measures;
 
   /** Holds evictions back once their keys are chosen. */
   CompletableFuture<Void> confirmation = CompletableFuture.completedFuture(null);
@@ -121,7 +125,10 @@ final class LimitedNode implements EvictionHost {
             true,
             Ownership.INITIAL,
             redis.tablet(),
-            command -> CompletableFuture.completedFuture(redis.apply(command)));
+            command ->
+ measures || command.family() != new MeasurementMachine().family()
+ ? CompletableFuture.completedFuture(redis.apply(command))
+ : CompletableFuture.failedFuture(new GroupUnavailableException("not now")));
     return List.of(
         new Group("data-0", SlotRange.ALL, 0, Optional.of(replica)),
         new Group("data-1", SlotRange.ALL, 1, Optional.empty()));

@@ -71,7 +71,7 @@ class BacklogLimitsTest {
   }
 
   private void limitWork(long workMax) {
-    StorePolicy policy = new StorePolicy(any -> true, false, workMax, () -> FeatureLevel.NEWEST);
+    StorePolicy policy = new StorePolicy(any -> true, false, workMax, () -> true);
     store = new ReplicatedRedisStore(redis, redis, policy);
   }
 

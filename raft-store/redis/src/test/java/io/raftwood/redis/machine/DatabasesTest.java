@@ -21,16 +21,8 @@ import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
-import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.Query;
-import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.apply.LevelGate;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.GenericCommand;
@@ -57,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,11 +108,7 @@ class DatabasesTest {
   }
 
   @Test
-  void theyNeedLevelSixAndOnlyRemovalsPassFullDisks() {
-    assertThat(machine.commandLevel(GOLDEN.get("command"))).isEqualTo(6);
-    assertThat(machine.queryLevel(GOLDEN.get("query"))).isEqualTo(6);
-    assertThat(machine.queryLevel(GOLDEN.get("sizes"))).isEqualTo(6);
-    assertThat(ARCHIVE.level(GOLDEN.get("item"))).isEqualTo(6);
+  void onlyRemovalsPassFullDisks() {
     for (String call : List.of("del k", "set k v")) {
       Bytes plain = RedisWriteCodec.encode((RedisWrite) parse(0, call));
       assertThat(machine.adds(DatabaseCodec.wrap(3, Family.REDIS.id(), plain)))
@@ -370,34 +357,5 @@ class DatabasesTest {
 
   private static RedisReply flush(RedisStore store, int database, String call) {
     return store.execute(parse(database, call), TestOptions.INLINE).join().value();
-  }
-
-  @Test
-  void belowLevelSixAllIsFlushedWithDatabaseZero() {
-    LevelGate gate = new LevelGate("the cluster", List.of(machine, new FlushMachine()));
-    GroupClient gated =
-        new GroupClient() {
-          @Override
-          public CompletableFuture<Replicated<Bytes>> write(
-              RoutingKey key, int family, Bytes command, RequestOptions options) {
-            return gate.refusal(Command.of(family, command), 5)
-                .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-                .orElseGet(() -> redis.write(key, family, command, options));
-          }
-
-          @Override
-          public CompletableFuture<Replicated<Bytes>> read(
-              RoutingKey key, Query query, RequestOptions options) {
-            return gate.refusal(query, 5)
-                .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
-                .orElseGet(() -> redis.read(key, query, options));
-          }
-        };
-    call(0, "set k v");
-    RedisStore store = new ReplicatedRedisStore(gated, redis, database -> true);
-    assertThat(flush(store, 0, "flushall")).isEqualTo(RedisReply.OK);
-    assertThat(call(0, "dbsize")).isEqualTo(number(0));
-    assertThatThrownBy(() -> flush(store, 1, "flushdb"))
-        .hasCauseInstanceOf(LevelTooLowException.class);
   }
 }

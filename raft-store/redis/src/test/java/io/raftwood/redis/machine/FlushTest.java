@@ -117,11 +117,11 @@ class FlushTest {
   }
 
   @Test
-  void theFormatsAreFixedAndFullDisksTakeItFromLevelEight() {
+  void theFormatsAreFixedAndFullDisksTakeIt() {
     assertThat(flush(3).payload()).isEqualTo(Bytes.fromHex("01000800a08d06"));
     assertThat(Result.LAYOUT.encode(new Result(Status.UNFINISHED, 7, 0)))
         .isEqualTo(Bytes.fromHex("01010700"));
-    assertThat(new FlushMachine().commandLevel(flush(3).payload())).isEqualTo(8);
+
     assertThat(new FlushMachine().adds(flush(3).payload())).isFalse();
   }
 
@@ -192,9 +192,7 @@ class FlushTest {
     Command keyed =
         new Command(
             Family.FLUSH.id(),
-            new RetryKeys(() -> FeatureLevel.NEWEST)
-                .lend(1, CompletableFuture::completedFuture)
-                .join(),
+            new RetryKeys().lend(CompletableFuture::completedFuture).join(),
             flush(3).payload());
     Bytes first = redis.apply(keyed);
     assertThat(Result.LAYOUT.decode(first))
@@ -252,13 +250,11 @@ class FlushTest {
     assertThat(size(0)).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"flushdb", "multi"})
-  void belowLevelEightTheDefaultRefuses(String flush) {
+  @Test
+  void belowLevelEightTheDefaultRefusesInATransaction() {
     InMemoryRedis old = new InMemoryRedis(FeatureLevel.RELEASE_1_1);
-    old.refuseNewerQueries();
 
-    assertThat(call(new ReplicatedRedisStore(old, old, database -> database != 0), flush))
+    assertThat(call(new ReplicatedRedisStore(old, old, database -> database != 0), "multi"))
         .isEqualTo(RedisErrors.flushRefusal(0));
   }
 

@@ -16,7 +16,6 @@ import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.machine.script.FunctionCalls;
 import io.raftwood.redis.machine.script.FunctionCommands;
-import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.machine.script.LibraryCopies;
 import io.raftwood.redis.script.Library;
 import java.util.List;
@@ -166,11 +165,10 @@ class FunctionsTest {
   }
 
   @Test
-  void everyCommandAndItemNeedsLevel9() {
+  void everyCommandNeedsLevel9() {
     assertThat(
             Stream.of(FunctionCalls.ALL, FunctionCommands.ALL, LibraryCopies.ALL)
                 .flatMap(List::stream))
         .allMatch(spec -> spec.level() == 9);
-    assertThat(new LibraryArchive().level(LibraryArchive.item(Bytes.EMPTY))).isEqualTo(9);
   }
 }

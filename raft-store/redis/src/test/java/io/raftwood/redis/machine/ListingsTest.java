@@ -179,7 +179,7 @@ class ListingsTest {
   void theyAreCharged() {
     store =
         new ReplicatedRedisStore(
-            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST));
+            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> true));
     for (String call : List.of("keys *", "scan 0", "randomkey", "flushdb")) {
       assertThat(
               eval(
@@ -216,8 +216,7 @@ class ListingsTest {
         new ReplicatedRedisStore(
             shards,
             shards,
-            new StorePolicy(
-                any -> true, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST));
+            new StorePolicy(any -> true, true, StorePolicy.DEFAULT_WORK_MAX, () -> true));
 
     for (String call : List.of("keys *", "scan 0", "dbsize", "randomkey", "flushdb", "flushall")) {
       assertThat(eval(0, "redis.call('set', 'a', 1) " + CALL, call))
@@ -304,7 +303,7 @@ class ListingsTest {
     IntStream.range(0, 2500).forEach(i -> redis.call("sadd", "n" + i, "m"));
     store =
         new ReplicatedRedisStore(
-            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> level));
+            redis, redis, new StorePolicy(any -> true, false, 1 << 20, () -> false));
     String walk =
         "local at = '0' repeat at = redis.call('scan', at, 'count', 1, 'type', 'list')[1]"
             + " until at == '0' return 1";

@@ -12,26 +12,21 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
-import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
-import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -222,16 +217,6 @@ class ListsTest {
     redis.pass(10_000);
     assertThat(text(redis.callIn(1, arguments("rpush q new")))).isEqualTo("1");
     assertThat(text(redis.callIn(1, arguments("ttl q")))).isEqualTo("-1");
-  }
-
-  /** Nodes of earlier builds could not read a query for names of that type. */
-  @Test
-  void scanningForListsNeedsLevelSix() {
-    for (ObjectType type : ObjectType.values()) {
-      ObjectRead names = new ObjectRead.ListNames(SlotRange.ALL, Bytes.EMPTY, Optional.of(type), 1);
-      assertThat(new RedisMachine().queryLevel(RedisReadCodec.encode(names)))
-          .isEqualTo(type.number() > 5 ? 9 : type.number() > 3 ? 6 : 4);
-    }
   }
 
   @Test

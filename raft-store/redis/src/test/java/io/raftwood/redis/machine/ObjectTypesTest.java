@@ -12,11 +12,9 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.kv.row.ObjectKeys;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.rdb.DumpPayload;
@@ -52,19 +50,6 @@ class ObjectTypesTest {
 
   /** More than the commands that a sample's purge or sweep needs. */
   private static final int STEPS = 50;
-
-  /** A lower level would send the type to nodes that cannot read it. */
-  @ParameterizedTest
-  @MethodSource(SAMPLES)
-  void itsLevelIsThatOfTheCommandThatCreatesIt(ObjectSample sample) {
-    InMemoryRedis redis = ObjectSample.newStore();
-    List<Bytes> entries = new ArrayList<>();
-    redis.onEntry(entries::add);
-    redis.call(sample.firstCall(KEY).split(" ", 0));
-
-    Command first = EntryCodec.decode(entries.get(0)).commands().get(0);
-    assertThat(sample.type().level()).isEqualTo(new RedisMachine().commandLevel(first.payload()));
-  }
 
   @ParameterizedTest
   @MethodSource(SAMPLES)

@@ -162,7 +162,9 @@ public final class SampleLog {
 
   private void limitWork(long workMax) {
     // Database 0 holds what the later entries work on.
-    StorePolicy policy = new StorePolicy(database -> database > 0, false, workMax, () -> level);
+    StorePolicy policy =
+        new StorePolicy(
+            database -> database > 0, false, workMax, () -> Feature.JSON.isEnabledAt(level));
     store = new ReplicatedRedisStore(redis, redis, policy);
   }
 

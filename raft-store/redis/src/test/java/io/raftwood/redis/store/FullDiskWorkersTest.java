@@ -387,10 +387,9 @@ class FullDiskWorkersTest {
   }
 
   @Test
-  void theMarkIsPartOfTheLogFromLevelSix() {
+  void theMarkIsPartOfTheLog() {
     Bytes marked = AllowanceCodec.mark(Bytes.of(1, 2));
     assertThat(marked).isEqualTo(Bytes.of(1, 131, 1, 2));
-    assertThat(new RedisMachine().commandLevel(marked)).isEqualTo(6);
   }
 
   @Test

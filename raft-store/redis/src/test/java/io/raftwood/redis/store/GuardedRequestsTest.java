@@ -9,7 +9,6 @@ import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
@@ -168,9 +167,7 @@ class GuardedRequestsTest {
   }
 
   private static boolean isRefused(InMemoryShards shards, String request, boolean divides) {
-    var policy =
-        new StorePolicy(
-            any -> true, divides, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
+    var policy = new StorePolicy(any -> true, divides, StorePolicy.DEFAULT_WORK_MAX, () -> true);
     RedisStore store = new ReplicatedRedisStore(shards, shards, policy);
     RedisCommand command = parse(request);
     new CrossingCounter(shards, policy, shards.crossings())

@@ -7,14 +7,9 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Family;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.codec.DatabaseCodec;
-import io.raftwood.redis.codec.RedisReadCodec;
-import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -58,7 +53,6 @@ class KeyWalksTest {
 
   private void open(int level) {
     redis = new InMemoryRedis(counting(Tablet.class, new InMemoryTablet("data-0")), level);
-    redis.refuseNewerQueries();
   }
 
   private RedisReply call(String words) {
@@ -127,7 +121,7 @@ class KeyWalksTest {
 
   /** Fifty are expected. */
   @ParameterizedTest
-  @CsvSource({"7, randomkey", "8, randomkey", "8, " + SCRIPT + "randomkey"})
+  @CsvSource({"9, randomkey", "8, " + SCRIPT + "randomkey"})
   void aRareTypeIsDrawnRarely(int level, String draw) {
     open(level);
     fill(1900, 100);
@@ -156,10 +150,9 @@ class KeyWalksTest {
     assertThat(cartsOfThousand(() -> groups.call(3, "RANDOMKEY"))).isBetween(10L, 110L);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {5, 7, 8})
-  void theOnlyLiveKeyIsFound(int level) {
-    open(level);
+  @Test
+  void theOnlyLiveKeyIsFound() {
+    open(FeatureLevel.NEWEST);
     for (int i = 0; i < 600; i++) {
       call((i % 2 == 0 ? "set n" : "sadd n") + i + " v");
       call("pexpire n" + i + " 5");
@@ -168,14 +161,5 @@ class KeyWalksTest {
     assertThat(call("randomkey")).isEqualTo(RedisReply.NIL);
     call("set only v");
     assertThat(Stream.generate(() -> text(call("randomkey"))).limit(20)).containsOnly("only");
-  }
-
-  @Test
-  void olderNodesAreNotAskedToPickInAnyDatabase() {
-    Bytes pick = RedisReadCodec.encode(new ObjectRead.PickName(1));
-    assertThat(
-            Stream.of(pick, DatabaseCodec.wrap(3, Family.REDIS.id(), pick))
-                .map(new RedisMachine()::queryLevel))
-        .containsOnly(8);
   }
 }

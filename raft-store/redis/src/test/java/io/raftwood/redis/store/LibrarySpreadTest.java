@@ -7,7 +7,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
@@ -94,7 +93,7 @@ class LibrarySpreadTest implements GroupClient {
   }
 
   private void repair() {
-    new LibraryRepair(this, shards, group -> true, () -> FeatureLevel.NEWEST, Runnable::run).tick();
+    new LibraryRepair(this, shards, group -> true, Runnable::run).tick();
     drain();
   }
 

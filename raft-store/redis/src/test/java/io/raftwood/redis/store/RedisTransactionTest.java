@@ -10,12 +10,9 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.Feature;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -23,7 +20,6 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -255,24 +251,6 @@ class RedisTransactionTest {
             + "0101016b" // get k
             + "00";
     assertThat(HexFormat.of().formatHex(encoded.unsafeArray())).isEqualTo(expected);
-  }
-
-  @Test
-  void groupsOfTheLevelBeforeDoNotMeetIt() {
-    LevelGate gate = new LevelGate("data-0", List.of(new RedisMachine()));
-    for (RedisTransaction calls :
-        List.of(
-            new RedisTransaction(Map.of(), calls("get k")),
-            new RedisTransaction(Map.of(), calls("set k 1")),
-            RedisTransaction.revisions(List.of(WATCHED)))) {
-      Bytes encoded =
-          TransactionCodec.encode(
-              new TransactionSteps(StorePolicy.flushing(any -> false))
-                  .together(calls, SlotRange.ALL));
-      int before = Feature.LARGE_TRANSACTIONS.level() - 1;
-      assertThat(gate.refusal(Command.of(Family.TRANSACTION.id(), encoded), before)).isPresent();
-      assertThat(gate.refusal(new Query(Family.TRANSACTION.id(), encoded), before)).isPresent();
-    }
   }
 
   @Test

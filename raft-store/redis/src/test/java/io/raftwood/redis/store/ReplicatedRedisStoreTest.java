@@ -10,8 +10,6 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
-import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -26,7 +24,6 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.time.Duration;
@@ -131,49 +128,6 @@ class ReplicatedRedisStoreTest {
   }
 
   @Test
-  void whoeverDeletesAllKeysIsToldIfSomeAreLeft() {
-    InMemoryRedis redis = new InMemoryRedis(FeatureLevel.RELEASE_1_1);
-    for (int i = 0; i < 2500; i++) {
-      redis.call("set", "k" + i, "v");
-    }
-    Queue<Bytes> crowded = new ArrayDeque<>(List.of(RedisReplyCodec.encode(RedisErrors.CROWDED)));
-    GroupClient client =
-        new GroupClient() {
-          private int writes;
-
-          @Override
-          public CompletableFuture<Replicated<Bytes>> write(
-              RoutingKey key, int family, Bytes command, RequestOptions options) {
-            if (InvocationCodec.isInvocation(command) || family == Family.FLUSH.id()) {
-              // It is about receipts or above the level, and deletes no key.
-              return redis.write(key, family, command, options);
-            }
-            if (!crowded.isEmpty()) {
-              return CompletableFuture.completedFuture(
-                  new Replicated<>(crowded.remove(), 1, false));
-            }
-            return ++writes == 2
-                ? CompletableFuture.failedFuture(new GroupUnavailableException("no leader"))
-                : redis.write(key, family, command, options);
-          }
-
-          @Override
-          public CompletableFuture<Replicated<Bytes>> read(
-              RoutingKey key, Query query, RequestOptions options) {
-            return redis.read(key, query, options);
-          }
-        };
-    ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
-    assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
-        .isEqualTo(
-            RedisReply.Error.of("only some keys were deleted, repeat the command: no leader"));
-    assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1500));
-    assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
-        .isEqualTo(RedisReply.OK);
-    assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(0));
-  }
-
-  @Test
   void aWriteThatHadNoRoomBesideThoseOfOthersIsSentAgain() {
     Bytes alone = RedisReplyCodec.encode(RedisErrors.CROWDED);
     Bytes together = TransactionCodec.encode(new TransactionResult.Crowded());
@@ -221,9 +175,8 @@ class ReplicatedRedisStoreTest {
       staying.add("key:" + i);
       put(groups, "key:" + i);
     }
-    // These groups answer only the queries on records, which suffice at level 7.
-    InMemoryRedis objects = new InMemoryRedis(7);
-    objects.refuseNewerQueries();
+    // These groups answer only the queries on records.
+    InMemoryRedis objects = new InMemoryRedis();
     ReplicatedRedisStore store = new ReplicatedRedisStore(objects, groups, database -> false);
     List<String> met = new ArrayList<>();
     String cursor = "0";
@@ -248,8 +201,6 @@ class ReplicatedRedisStoreTest {
         .hasSize(5000 + steps);
     assertThat(store.execute(new RedisListing.Size(), TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(5000 + steps));
-    assertThat(text(store.execute(new RedisListing.AnyKey(), TestOptions.INLINE).join().value()))
-        .contains(":");
   }
 
   private static void put(InMemoryKvGroups groups, String key) {

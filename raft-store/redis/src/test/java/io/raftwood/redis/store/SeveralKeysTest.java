@@ -8,7 +8,6 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Family;
@@ -40,7 +39,7 @@ class SeveralKeysTest {
   private final InMemoryShards shards = new InMemoryShards(SlotRule.HASH_TAGS);
   private final Crossings crossings = new Crossings(shards::rule);
   private final StorePolicy policy =
-      new StorePolicy(any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> FeatureLevel.NEWEST);
+      new StorePolicy(any -> false, true, StorePolicy.DEFAULT_WORK_MAX, () -> true);
   private final RedisStore dividing = new ReplicatedRedisStore(shards, shards, policy);
   private final CrossingCounter counter = new CrossingCounter(shards, policy, crossings);
 

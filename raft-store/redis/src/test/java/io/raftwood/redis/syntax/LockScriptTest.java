@@ -1,22 +1,12 @@
 package io.raftwood.redis.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LockScriptTest {
-  private static final Bytes KEY = Bytes.utf8("lock");
-
-  private static Optional<LockScript> of(String text) {
-    return LockScript.of(Bytes.utf8(text));
-  }
 
   @Test
   void spacesQuotesCommentsAndCapitalsDoNotMatter() {
@@ -34,7 +24,7 @@ class LockScriptTest {
                 + "\tredis.call('unlink', KEYS[1])\n\treturn 1\nelse return 0 end",
             "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end"
                 + " return redis.call('del', KEYS[1])")) {
-      assertThat(of(text)).as(text).contains(LockScript.RELEASE);
+      assertThat(LockScript.isKnown(Bytes.utf8(text))).as(text).isTrue();
     }
   }
 
@@ -51,38 +41,7 @@ class LockScriptTest {
             "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) else"
                 + " return -1 end",
             "--".repeat(5000))) {
-      assertThat(of(text)).as(text).isEmpty();
+      assertThat(LockScript.isKnown(Bytes.utf8(text))).as(text).isFalse();
     }
-  }
-
-  @Test
-  void theTimeIsGivenOrAdded() {
-    assertThat(change(LockScript.SECONDS, 5000, "me", "7")).contains(call("expire lock 7"));
-    assertThat(change(LockScript.MILLIS, -1, "me", "7")).contains(call("pexpire lock 7"));
-    assertThat(change(LockScript.MORE_MILLIS, 5000, "me", "7"))
-        .contains(call("pexpireat lock 5007"));
-    assertThat(change(LockScript.MORE_MILLIS, 5000, "me", "7", "0"))
-        .contains(call("pexpireat lock 5007"));
-    assertThat(change(LockScript.MORE_MILLIS, 5000, "me", "7", "1"))
-        .contains(call("pexpire lock 7"));
-    assertThat(change(LockScript.MORE_MILLIS, -1, "me", "7")).as("lives for ever").isEmpty();
-  }
-
-  @Test
-  void timesThatAreNoneAreRefused() {
-    for (String[] arguments :
-        new String[][] {{"me"}, {"me", "x"}, {"me", "" + Long.MAX_VALUE}, {"me", ""}}) {
-      assertThatThrownBy(() -> change(LockScript.MORE_MILLIS, 5000, arguments))
-          .isInstanceOf(RedisSyntaxException.class);
-    }
-  }
-
-  private static Optional<RedisCommand> change(
-      LockScript script, long expiryMillis, String... arguments) {
-    return script.change(KEY, expiryMillis, Stream.of(arguments).map(Bytes::utf8).toList());
-  }
-
-  private static RedisCommand call(String words) {
-    return RedisSyntax.read(Stream.of(words.split(" ")).map(Bytes::utf8).toList()).orElseThrow();
   }
 }

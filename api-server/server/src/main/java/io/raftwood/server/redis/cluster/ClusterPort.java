@@ -2,7 +2,6 @@ package io.raftwood.server.redis.cluster;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.command.Subcommands;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 
 /**
  * What the cluster port has beyond the Redis port. It shows Sentinel's master as the master of all
@@ -25,14 +23,13 @@ import java.util.function.IntSupplier;
  *
  * @param self the name of this node
  * @param zones the zone of a node, by its name
- * @param level the cluster's feature level
  */
 public record ClusterPort(
-    MasterElection election,
-    String self,
-    Function<String, Optional<String>> zones,
-    IntSupplier level)
+    MasterElection election, String self, Function<String, Optional<String>> zones)
     implements PortMode {
+  private static final String NO_SHARD =
+      "this node knows no master that has a cluster port: ask another node";
+
   public List<LocalCommand> commands() {
     String id = Topology.id(self);
     return List.of(
@@ -66,16 +63,8 @@ public record ClusterPort(
         (session, arguments) ->
             body.apply(
                 shard(session.node())
-                    .orElseThrow(() -> LocalCommand.refused("CLUSTERDOWN", whyNoShard())),
+                    .orElseThrow(() -> LocalCommand.refused("CLUSTERDOWN", NO_SHARD)),
                 arguments));
-  }
-
-  private String whyNoShard() {
-    int now = level.getAsInt();
-    return Feature.CLUSTER_PORT.isEnabledAt(now)
-        ? "this node knows no master that has a cluster port: ask another node"
-        : "the cluster port needs feature level %s, the cluster has %s; 'raftwood admin level' says what is missing"
-            .formatted(Feature.CLUSTER_PORT.level(), now);
   }
 
   private Reply info(Session session, List<Bytes> arguments) {

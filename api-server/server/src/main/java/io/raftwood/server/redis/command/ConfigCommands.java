@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;
@@ -30,10 +29,18 @@ record ConfigCommands(NodeView node) {
   /** The settings with fixed values; most of Redis' others have no counterpart here. */
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "appendfsync", "always",
-          "appendonly", "yes",
-          "save", "",
-          "timeout", "0");
+          "appendfsync",
+          "always",
+          "appendonly",
+          "yes",
+          "databases",
+          String.valueOf(KvLimits.DATABASES),
+          NOTIFY,
+          KeyspaceNotifications.SETTING,
+          "save",
+          "",
+          "timeout",
+          "0");
 
   LocalCommand command() {
     return Subcommands.of(
@@ -41,10 +48,6 @@ record ConfigCommands(NodeView node) {
         false,
         LocalCommand.of("config|get", -3, this::get),
         LocalCommand.of("config|set", -4, (session, arguments) -> set(arguments)));
-  }
-
-  private boolean notifies() {
-    return Feature.SUBSCRIPTIONS.isEnabledAt(node.level().getAsInt());
   }
 
   private Reply get(Session session, List<Bytes> arguments) {
@@ -58,9 +61,6 @@ record ConfigCommands(NodeView node) {
     DatabaseLimit limit = node.limits().limitOf(session.database());
     found.put("maxmemory", Long.toString(limit.bytes()));
     found.put("maxmemory-policy", limit.policy().token());
-    boolean hasDatabases = Feature.DATABASES.isEnabledAt(node.level().getAsInt());
-    found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
-    found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
     if (session.node().mode().isCluster()) {
       found.put("cluster-enabled", "yes");
       found.put("availability-zone", session.node().mode().zone().orElse(""));
@@ -79,12 +79,12 @@ record ConfigCommands(NodeView node) {
   }
 
   /** Libraries turn on the notifications that they need, and do not start if that fails. */
-  private Reply set(List<Bytes> arguments) {
+  private static Reply set(List<Bytes> arguments) {
     if (Set.of("maxmemory", "maxmemory-policy").contains(Arguments.lower(arguments.get(2)))) {
       throw LocalCommand.refused(
           "CONFIG SET is not supported: use 'raftwood admin databases limit'");
     }
-    if (!notifies() || arguments.size() != 4 || !Arguments.lower(arguments.get(2)).equals(NOTIFY)) {
+    if (arguments.size() != 4 || !Arguments.lower(arguments.get(2)).equals(NOTIFY)) {
       throw LocalCommand.refused(
           "CONFIG SET is not supported: change the node's configuration, and restart it");
     }

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.tracking.TrackingTable;
 import io.raftwood.server.redis.resp.Reply;
@@ -98,7 +99,7 @@ public record InfoCommand(
   private String server(Session session) {
     Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     return lines(
-            "redis_version:" + node.redisVersion(),
+            "redis_version:" + RedisVersion.SERVED.text(),
             "raftwood_version:" + version,
             "redis_mode:" + session.node().mode().name(),
             "os:" + OS,

@@ -68,7 +68,6 @@ public record KeyspaceInfo(
         .thenApplyAsync(more -> sections.reply(session, arguments, more), session.executor());
   }
 
-  /** A node of release 1.1.0 gives -1 for too many expiries to count; exporters need a number. */
   private static String lines(List<RedisReply> sizes, DatabaseSet shown) {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < sizes.size(); i += 2) {
@@ -76,7 +75,7 @@ public record KeyspaceInfo(
       long expiring = ((RedisReply.Number) sizes.get(i + 1)).number();
       if (keys > 0 && shown.contains(i / 2)) {
         lines.append("db").append(i / 2).append(":keys=").append(keys).append(",expires=");
-        lines.append(expiring < 0 ? keys : expiring).append("\r\n");
+        lines.append(expiring).append("\r\n");
       }
     }
     return lines.toString();

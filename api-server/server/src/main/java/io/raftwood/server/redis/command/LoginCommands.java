@@ -5,6 +5,7 @@ import io.raftwood.cluster.user.Login;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.access.ConnectionUser;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** {@code HELLO AUTH ACL}: protocol negotiation and authentication. */
 public final class LoginCommands {
@@ -60,12 +60,9 @@ public final class LoginCommands {
     }
   }
 
-  public static List<LocalCommand> all(Supplier<String> version) {
+  public static List<LocalCommand> all() {
     return List.of(
-        new LocalCommand(
-                LocalCommand.form("hello", -1),
-                true,
-                (session, arguments) -> hello(session, arguments, version.get()))
+        new LocalCommand(LocalCommand.form("hello", -1), true, LoginCommands::hello)
             .within(Within.REFUSED),
         new LocalCommand(LocalCommand.form("auth", -2), true, LoginCommands::auth)
             .within(Within.REFUSED),
@@ -90,12 +87,11 @@ public final class LoginCommands {
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 
-  private static CompletableFuture<Reply> hello(
-      Session session, List<Bytes> arguments, String version) {
+  private static CompletableFuture<Reply> hello(Session session, List<Bytes> arguments) {
     HelloArguments greeting = greeting(session, arguments);
     return greeting.login().isPresent()
-        ? logIn(session, greeting.login().get(), done -> greet(session, greeting, version))
-        : CompletableFuture.completedFuture(greet(session, greeting, version));
+        ? logIn(session, greeting.login().get(), done -> greet(session, greeting))
+        : CompletableFuture.completedFuture(greet(session, greeting));
   }
 
   private static HelloArguments greeting(Session session, List<Bytes> arguments) {
@@ -132,7 +128,7 @@ public final class LoginCommands {
     return (int) version;
   }
 
-  private static Reply greet(Session session, HelloArguments greeting, String version) {
+  private static Reply greet(Session session, HelloArguments greeting) {
     boolean sentinel = session.node().sentinel();
     if (!session.user().isAdmitted() && !sentinel) {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
@@ -149,7 +145,7 @@ public final class LoginCommands {
       out.bulk("server");
       out.bulk("redis");
       out.bulk("version");
-      out.bulk(version);
+      out.bulk(RedisVersion.SERVED.text());
       out.bulk("proto");
       out.number(greeting.version());
       out.bulk("id");

@@ -1,7 +1,6 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
@@ -31,7 +30,7 @@ public final class ServerCommands {
         pingCommand(session -> admitPing(node, session)).within(Within.QUEUED),
         LocalCommand.of("echo", 2, (session, arguments) -> out -> out.bulk(arguments.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
-        LocalCommand.of("select", 2, (session, arguments) -> select(node, session, arguments)),
+        LocalCommand.of("select", 2, ServerCommands::select),
         LocalCommand.of("time", 1, ServerCommands::time),
         LocalCommand.of(
             "role", 1, (session, arguments) -> RoleReplies.role(session.node().replication())),
@@ -124,15 +123,8 @@ public final class ServerCommands {
     return OK;
   }
 
-  private static Reply select(NodeView node, Session session, List<Bytes> arguments) {
+  private static Reply select(Session session, List<Bytes> arguments) {
     int database = Arguments.database(arguments.get(1));
-    int level = node.level().getAsInt();
-    if (database != 0 && !Feature.DATABASES.isEnabledAt(level)) {
-      throw LocalCommand.refused(
-          "DB index is out of range: "
-              + "database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-                  .formatted(database, Feature.DATABASES.level(), level));
-    }
     Refusals.requireDatabase(session.user(), database);
     session.select(database);
     return OK;

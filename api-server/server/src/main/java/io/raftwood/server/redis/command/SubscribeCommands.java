@@ -2,7 +2,6 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.pubsub.PubSub;
@@ -19,7 +18,6 @@ import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.SentinelAnnouncements;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.Subscriptions;
-import io.raftwood.server.redis.session.UnknownCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +30,7 @@ import java.util.function.BiConsumer;
 
 /**
  * {@code SUBSCRIBE PSUBSCRIBE SSUBSCRIBE}, their opposites, and {@code RESET}. The channels of
- * Sentinel are the node's own: they need neither a user, nor a majority, nor a feature level.
+ * Sentinel are the node's own: they need neither a user nor a majority.
  *
  * @param patience the timeout of a command's requests to the groups
  */
@@ -188,19 +186,13 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
         .completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
   }
 
-  private boolean hasAccess(Session session) {
-    return Feature.SUBSCRIPTIONS.isEnabledAt(view.level().getAsInt())
-        && session.user().may(Role.READ);
+  private static boolean hasAccess(Session session) {
+    return session.user().may(Role.READ);
   }
 
-  private void requireAccess(Session session, Topic topic) {
-    if (!Feature.SUBSCRIPTIONS.isEnabledAt(view.level().getAsInt())) {
-      throw LocalCommand.refused(
-          "nothing is published on '%s': there are only the channels of Sentinel below feature level %d"
-              .formatted(UnknownCommand.shown(topic.name()), Feature.SUBSCRIPTIONS.level()));
-    }
+  private static void requireAccess(Session session, Topic topic) {
     Refusals.requireKnown(session.user());
-    if (!session.user().may(Role.READ)) {
+    if (!hasAccess(session)) {
       throw Refusals.forbidden(session.user(), subscribe(topic.kind()));
     }
   }
@@ -244,7 +236,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     return own.leave(topics, ofSentinel ? SENTINEL_PATIENCE : patience);
   }
 
-  private int namesMax(Session session) {
+  private static int namesMax(Session session) {
     return hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
   }
 

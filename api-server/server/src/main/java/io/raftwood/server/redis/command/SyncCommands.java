@@ -3,7 +3,6 @@ package io.raftwood.server.redis.command;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisReply;
@@ -11,7 +10,6 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.LocalCommand;
-import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.ReplyMode;
 import io.raftwood.server.redis.session.Session;
@@ -35,7 +33,6 @@ public final class SyncCommands {
   private static final Set<String> IGNORED_OPTIONS =
       Set.of("capa", "rdb-only", "listening-port", "ip-address", "version");
 
-  private final NodeView node;
   private final Predicate<Session> isConnected;
   private final AuditLog audit;
   private final AtomicBoolean running = new AtomicBoolean();
@@ -50,9 +47,9 @@ public final class SyncCommands {
     void writeTo(SyncReply reply);
   }
 
-  public SyncCommands(NodeView node, Predicate<Session> isConnected, AuditLog audit) {
+  public SyncCommands(Predicate<Session> isConnected, AuditLog audit) {
     this.audit = audit;
-    this.node = node;
+
     this.isConnected = isConnected;
   }
 
@@ -95,12 +92,6 @@ public final class SyncCommands {
         || session.subscriptions().monitors()
         || session.tracking().options().isPresent()) {
       throw LocalCommand.refused("SYNC needs a connection that receives no messages");
-    }
-    if (!Feature.DUMPS.isEnabledAt(node.level().getAsInt())) {
-      throw LocalCommand.refused(
-          "SYNC needs feature level "
-              + Feature.DUMPS.level()
-              + ": use 'raftwood export --format rdb'");
     }
     if (!running.compareAndSet(false, true)) {
       throw LocalCommand.refused("TRYAGAIN", "this node is already sending an RDB file");

@@ -2,7 +2,6 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
@@ -10,7 +9,6 @@ import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.session.ClientTracking;
 import io.raftwood.server.redis.session.LocalCommand;
-import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
@@ -31,7 +29,7 @@ import java.util.function.LongFunction;
  * @param timeout how long {@code ON} waits for the events of all groups
  */
 public record TrackingCommands(
-    Invalidator node, NodeView view, LongFunction<Optional<Session>> sessions, Duration timeout) {
+    Invalidator node, LongFunction<Optional<Session>> sessions, Duration timeout) {
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
   /** The subcommands of {@code CLIENT}. */
@@ -82,12 +80,6 @@ public record TrackingCommands(
   private CompletableFuture<Reply> turnOn(Session session, TrackingOptions options) {
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "client|tracking");
-    }
-    if (!Feature.CLIENT_TRACKING.isEnabledAt(view.level().getAsInt())) {
-      throw LocalCommand.refused(
-          "CLIENT TRACKING needs feature level "
-              + Feature.CLIENT_TRACKING.level()
-              + ": raise it, or turn off client-side caching");
     }
     session.tracking().turnOn(node, options, receiver(session, options.redirect()));
     return node.start(timeout)

@@ -181,7 +181,7 @@ public final class TransactionCommands {
     return resolved;
   }
 
-  /** Decides a {@code SELECT} once, so that its reply stays true if the feature level rises. */
+  /** Decides a {@code SELECT} once, so that its reply stays true if the user loses the database. */
   private static LocalCommand decideSelect(Session scratch, ParsedRequest call) {
     try {
       Reply reply = call.own().orElseThrow().run(scratch, call.request().arguments()).join();

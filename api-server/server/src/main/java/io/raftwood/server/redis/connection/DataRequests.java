@@ -7,7 +7,6 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
@@ -201,10 +200,6 @@ final class DataRequests {
   }
 
   private void replyWatching(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> looked) {
-    if (failure(looked).filter(LevelTooLowException.class::isInstance).isPresent()) {
-      ask(call);
-      return;
-    }
     if (failure(looked).isPresent()) {
       sender.send(call, looked);
       return;

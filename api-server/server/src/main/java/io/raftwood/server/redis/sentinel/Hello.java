@@ -19,10 +19,10 @@ public record Hello(String node, State state, String host, Ports plain, Ports tl
   private static final Layout<Choice> CHOICE =
       f -> new Choice(f.counter(Choice::epoch), f.text(Choice::master));
 
-  /** Without cluster ports it has format 1, which builds before level 9 read too. */
+  /** Nodes of 1.3.0 that have no cluster port send format 1. */
   public static final Layout<Hello> LAYOUT =
       f -> {
-        int format = f.u8(hello -> hello.has(Ports::cluster) ? 2 : 1);
+        int format = f.u8(hello -> 2);
         f.require(format == 1 || format == 2, "format");
         Layout<Ports> ports = format == 1 ? PORTS : ALL_PORTS;
         return new Hello(

@@ -2,6 +2,7 @@ package io.raftwood.server.redis.sentinel;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The commands and events of the Sentinel port. None needs a user: clients seldom have credentials
@@ -47,7 +47,7 @@ public record SentinelPort(MasterElection election, String name) {
   }
 
   /** All commands of the port. */
-  public List<LocalCommand> commands(Supplier<String> version) {
+  public List<LocalCommand> commands() {
     List<LocalCommand> all =
         new ArrayList<>(
             List.of(
@@ -69,9 +69,9 @@ public record SentinelPort(MasterElection election, String name) {
                         2,
                         (now, arguments) -> out -> out.bulk(Topology.id(now.self())))),
                 command("role", 1, (now, arguments) -> this::role),
-                command("info", -1, (now, arguments) -> out -> out.text(info(now, version.get()))),
+                command("info", -1, (now, arguments) -> out -> out.text(info(now))),
                 ClientCommands.ofSentinel()));
-    all.addAll(LoginCommands.all(version));
+    all.addAll(LoginCommands.all());
     for (Kind kind : List.of(Kind.CHANNEL, Kind.PATTERN)) {
       all.addAll(SubscribeCommands.local(kind, SentinelPort::requireFew));
     }
@@ -184,12 +184,12 @@ public record SentinelPort(MasterElection election, String name) {
     out.bulk(name);
   }
 
-  private String info(Topology now, String version) {
+  private String info(Topology now) {
     Instance master = now.master();
     return String.join(
         "\r\n",
         "# Server",
-        "redis_version:" + version,
+        "redis_version:" + RedisVersion.SERVED.text(),
         "redis_mode:sentinel",
         "run_id:" + Topology.id(now.self()),
         "",

@@ -71,7 +71,7 @@ public final class Refusals {
     RedisCommand command = call.data().orElseThrow();
     if (command instanceof GenericCommand generic
         && generic.invocation().allowed().equals(DatabaseSet.NONE)) {
-      // A certificate's user has appeared just now. Below level 7 no node may get this command.
+      // A certificate's user has appeared just now.  The command carries no rights yet.
       return Optional.of(NOT_READY);
     }
     if (call.has(CommandFlag.PUBLISHES)

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The scripts of locks that were loaded on this node and could not be stored: the feature level was
- * too low, or the user may not write. Libraries load them when they connect. Thread-safe.
+ * The scripts of locks that users who may not write have loaded on this node. Libraries load them
+ * when they connect. Thread-safe.
  */
 public final class NodeScripts {
   /** Above this count all scripts are dropped: clients resend those that they need. */
@@ -32,26 +32,24 @@ public final class NodeScripts {
 
   private final Map<String, Bytes> texts = new ConcurrentHashMap<>();
 
-  /** Keeps {@code text} and returns its SHA-1; empty if it is not the script of a lock. */
-  Optional<String> load(Bytes text) {
-    return LockScript.of(text).map(script -> keep(text));
-  }
-
-  /** Like {@link #load}, for a text that is known to be the script of a lock. */
-  String keep(Bytes text) {
-    String sha = LockScript.digest(text);
-    if (texts.size() >= LOADED_MAX && !texts.containsKey(sha)) {
-      texts.clear();
-    }
-    texts.put(sha, text);
-    return sha;
-  }
-
   /** {@code SCRIPT LOAD} of a user who may not write. */
   public Reply loadWithoutStoring(Session session, List<Bytes> arguments) {
     String sha =
         load(arguments.get(2)).orElseThrow(() -> Refusals.forbidden(session.user(), "script"));
     return out -> out.bulk(sha);
+  }
+
+  /** Keeps {@code text} and returns its SHA-1; empty if it is not the script of a lock. */
+  Optional<String> load(Bytes text) {
+    if (!LockScript.isKnown(text)) {
+      return Optional.empty();
+    }
+    String sha = LockScript.digest(text);
+    if (texts.size() >= LOADED_MAX && !texts.containsKey(sha)) {
+      texts.clear();
+    }
+    texts.put(sha, text);
+    return Optional.of(sha);
   }
 
   /** {@code command} with {@code EVAL} in place of an {@code EVALSHA} of one of these scripts. */

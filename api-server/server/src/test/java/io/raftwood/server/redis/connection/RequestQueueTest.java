@@ -191,7 +191,7 @@ class RequestQueueTest {
       RedisStore upgrading =
           (command, options) ->
               options.bundle().isPresent() || command instanceof GenericCommand
-                  ? CompletableFuture.failedFuture(new LevelTooLowException("level 6"))
+                  ? CompletableFuture.failedFuture(new LevelTooLowException("level 10"))
                   : CompletableFuture.completedFuture(new Replicated<>(RedisReply.OK, 1, false));
       RequestQueue queue = queue(http, upgrading, session(http));
       queue.add(request("SET", "a", "1"), 0);
@@ -200,7 +200,7 @@ class RequestQueueTest {
       runUntilIdle(queue);
       Taker taker = new Taker();
       replies.writeTo(taker);
-      assertThat(taker.text).hasToString("+OK\r\n-ERR nothing was done: level 6\r\n+OK\r\n");
+      assertThat(taker.text).hasToString("+OK\r\n-ERR nothing was done: level 10\r\n+OK\r\n");
     }
   }
 

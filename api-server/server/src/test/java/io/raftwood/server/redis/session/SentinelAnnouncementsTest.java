@@ -1,10 +1,12 @@
 package io.raftwood.server.redis.session;
 
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.cluster.user.Role;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.kv.ExpiryCounts;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
@@ -38,13 +40,11 @@ class SentinelAnnouncementsTest {
   void listenersGetThisNodeUnderTheNameThatTheyAskedFor() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {
-      server.hasLevel(5);
+
       server.hears("a", "b");
       client.ask("SENTINEL", "get-master-addr-by-name", "shop");
       assertThat(client.ask("SENTINEL", "get-master-addr-by-name", "x".repeat(257)))
           .isEqualTo("-ERR a master's name has at most 256 bytes\r\n");
-      assertThat(client.send("UNSUBSCRIBE" + " a".repeat(65) + "\r\n").reply())
-          .isEqualTo("-ERR a command has at most 64 channels\r\n");
       client.ask("SUBSCRIBE", SWITCH);
       client.ask("PSUBSCRIBE", "[-+]sdown");
       client.ask("PSUBSCRIBE", "*");
@@ -86,19 +86,6 @@ class SentinelAnnouncementsTest {
   }
 
   @Test
-  void belowLevelSixThereAreNoOtherChannels() throws IOException {
-    try (TestRedis server = new TestRedis(TestServer.settings());
-        RespClient client = server.connect()) {
-      server.hasLevel(5);
-      assertThat(client.ask("SUBSCRIBE", "+sdown", "news"))
-          .startsWith(
-              "-ERR nothing is published on 'news': there are only the channels of Sentinel");
-      assertThat(client.ask("CONFIG", "GET", "notify-*")).endsWith("$0\r\n\r\n");
-      assertThat(client.ask("CONFIG", "SET", "notify-keyspace-events", "Ex")).startsWith("-ERR ");
-    }
-  }
-
-  @Test
   void withTheThirdProtocolAListenerMayCallAnything() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {
@@ -121,14 +108,19 @@ class SentinelAnnouncementsTest {
     }
   }
 
+  @Test
+  void aClientWithoutALoginNamesFewChannels() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    try (TestRedis server = new TestRedis(TestServer.settings().with(access));
+        RespClient client = server.connect()) {
+      server.http.user("anna", "p", Role.READ);
+      assertThat(client.send("UNSUBSCRIBE" + " +sdown".repeat(65) + "\r\n").reply())
+          .isEqualTo("-ERR a command has at most 64 channels\r\n");
+    }
+  }
+
   private boolean announces(boolean ready, String... heard) {
-    NodeView view =
-        new NodeView(
-            () -> ready,
-            () -> false,
-            () -> Set.of(heard),
-            new ExpiryCounts(),
-            () -> FeatureLevel.NEWEST);
+    NodeView view = new NodeView(() -> ready, () -> false, () -> Set.of(heard), new ExpiryCounts());
     return !announcements.announce(view, "host 1", SentinelAnnouncements.TOPICS).isEmpty();
   }
 }

@@ -146,15 +146,16 @@ class DispatcherTest {
         CommandTable.parse(
                 List.of(Bytes.utf8("restore"), Bytes.utf8("lock"), Bytes.utf8("0"), payload))
             .orElseThrow();
-    String sha = scripts.keep(Bytes.utf8("return redis.call('get',KEYS[1])"));
-    RedisCommand script =
-        CommandTable.parse(Stream.of("evalsha", sha, "1", "lock").map(Bytes::utf8).toList())
+    String release = "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
+String sha = scripts.load(Bytes.utf8(release)).orElseThrow();
+RedisCommand script =
+        CommandTable.parse(Stream.of("evalsha", sha, "1", "lock", "v").map(Bytes::utf8).toList())
             .orElseThrow();
     RedisCommand both = new RedisTransaction(Map.of(), List.of(restore, script));
 
     assertThat(dispatcher(new TestBackend(redis)).execute(both, OPTIONS).join().value())
         .isEqualTo(
-            new RedisReply.Array(List.of(RedisReply.OK, new RedisReply.Bulk(Bytes.utf8("v")))));
+            new RedisReply.Array(List.of(RedisReply.OK, new RedisReply.Number(1))));
   }
 
   @Test

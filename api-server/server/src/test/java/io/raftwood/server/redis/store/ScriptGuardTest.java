@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.failure.LevelTooLowException;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
@@ -19,23 +15,16 @@ import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.redis.syntax.LockScript;
-import io.raftwood.server.http.TestServer;
-import io.raftwood.server.redis.Dialogue;
-import io.raftwood.server.redis.TestRedis;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Scripts that have hit a limit, and scripts below their feature level. */
+/** Scripts that have hit a limit. */
 class ScriptGuardTest {
-  private static final String RELEASE =
-      "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
 
   @Test
   @Tag("compute")
@@ -57,46 +46,6 @@ class ScriptGuardTest {
         .filteredOn(point -> point.getValue() == 2)
         .extracting(point -> point.getLabels().get("limit"))
         .containsExactly("steps");
-  }
-
-  @Test
-  void belowTheLevelLocksWorkAsTheyDoAboveIt() throws IOException {
-    try (TestRedis server = atLevelFive()) {
-      for (Dialogue dialogue : Dialogue.read("scripts.txt")) {
-        try (RespClient client = server.connect()) {
-          assertThat(client.send(dialogue.sent()).endInput().rest())
-              .as(dialogue.name())
-              .isEqualTo(dialogue.replies());
-        }
-      }
-    }
-  }
-
-  @Test
-  void belowTheLevelOtherScriptsSayWhatIsMissing() throws IOException {
-    try (TestRedis server = atLevelFive();
-        RespClient client = server.connect()) {
-      String tooLow = "-ERR nothing was done: needs level 6\r\n";
-      assertThat(client.ask("EVAL", "return 1", "0")).isEqualTo(tooLow);
-      assertThat(client.ask("SCRIPT", "LOAD", "return 1")).isEqualTo(tooLow);
-      client.ask("SADD", "set", "me");
-      client.ask("WATCH", "absent");
-      assertThat(client.ask("EVAL", RELEASE, "1", "set", "me")).startsWith("-WRONGTYPE");
-    }
-  }
-
-  /** Else a client could never release its lock: it would load the script again and again. */
-  @Test
-  void theLastScriptIsKnownHoweverManyThereAre() throws IOException {
-    try (TestRedis server = atLevelFive();
-        RespClient client = server.connect()) {
-      String loaded = "";
-      for (int i = 0; i <= 1_000; i++) {
-        loaded = client.ask("SCRIPT", "LOAD", RELEASE + " -- " + i);
-      }
-      String digest = loaded.substring("$40\r\n".length()).strip();
-      assertThat(client.ask("EVALSHA", digest, "1", "lock", "me")).isEqualTo(":0\r\n");
-    }
   }
 
   @Test
@@ -125,7 +74,7 @@ class ScriptGuardTest {
 
   private static ScriptGuard withLittleWork(PrometheusRegistry registry) {
     InMemoryRedis redis = new InMemoryRedis();
-    StorePolicy policy = new StorePolicy(any -> true, false, 1 << 20, () -> FeatureLevel.NEWEST);
+    StorePolicy policy = new StorePolicy(any -> true, false, 1 << 20, () -> true);
     return new ScriptGuard(new ReplicatedRedisStore(redis, redis, policy), () -> 0, registry);
   }
 
@@ -136,23 +85,6 @@ class ScriptGuardTest {
         .join()
         .value()
         .toString();
-  }
-
-  /** As in a cluster, a bundle is rejected as a whole. */
-  private static TestRedis atLevelFive() throws IOException {
-    InMemoryRedis redis = new InMemoryRedis(5);
-    return new TestRedis(
-        TestServer.settings(),
-        (command, options) ->
-            isGeneric(command) || options.bundle().isPresent()
-                ? CompletableFuture.failedFuture(new LevelTooLowException("needs level 6"))
-                : redis.execute(command, options));
-  }
-
-  private static boolean isGeneric(RedisCommand command) {
-    return command instanceof GenericCommand
-        || command instanceof RedisTransaction transaction
-            && transaction.calls().stream().anyMatch(GenericCommand.class::isInstance);
   }
 
   private static RedisReply call(ScriptGuard guard, String... arguments) {

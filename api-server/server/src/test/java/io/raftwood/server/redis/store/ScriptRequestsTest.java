@@ -6,11 +6,8 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Replicated;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
@@ -28,8 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lock's script can be loaded and looked up by every user, at every level, also in MULTI. */
+/** A lock's script can be loaded and looked up by every user, also in MULTI. */
 class ScriptRequestsTest {
   private static final String LOCK =
       "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
@@ -40,7 +38,7 @@ class ScriptRequestsTest {
   private static final String FOUND = "*2\r\n:1\r\n:0\r\n";
 
   private final InMemoryRedis redis = new InMemoryRedis();
-  private volatile int level = 6;
+
   private volatile int groups = 1;
   private TestRedis server;
 
@@ -60,25 +58,24 @@ class ScriptRequestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,1,all", "5,1,reader", "5,2,writer", "6,1,reader", "6,1,admin", "6,2,writer"})
-  void aTransactionLoadsAndFindsIt(int level, int groups, String user) throws IOException {
-    this.level = level;
+  @CsvSource({"1,all", "1,reader", "2,reader", "1,admin", "2,writer"})
+  void aTransactionLoadsAndFindsIt(int groups, String user) throws IOException {
+
     this.groups = groups;
     try (RespClient client = connect(user);
         RespClient owner = connect("all")) {
       assertThat(exec(client, LOAD, "PING", EXISTS))
           .isEqualTo("*3\r\n" + LOADED + "+PONG\r\n" + FOUND);
-      this.level = Math.max(level, Feature.LARGE_TRANSACTIONS.level());
+
       owner.ask("SET", "lock", "me");
       assertThat(owner.ask("EVALSHA", SHA, "1", "lock", "me")).isEqualTo(":1\r\n");
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"4,1", "5,2", "6,1", "6,2"})
-  void theOtherCommandsRunOnceUnlessAWatchedKeyHasChanged(int level, int groups)
-      throws IOException {
-    this.level = level;
+  @ValueSource(ints = {1, 2})
+  void theOtherCommandsRunOnceUnlessAWatchedKeyHasChanged(int groups) throws IOException {
+
     this.groups = groups;
     try (RespClient client = connect("all")) {
       assertThat(exec(client, "INCR n", LOAD, "INCR n", EXISTS))
@@ -92,13 +89,11 @@ class ScriptRequestsTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"5,all,-ERR nothing was done: needs level 6", "6,reader,-NOPERM"})
-  void anotherScriptFailsAlone(int level, String user, String error) throws IOException {
-    this.level = level;
-    try (RespClient client = connect(user)) {
+  @Test
+  void anotherScriptOfAReaderFailsAlone() throws IOException {
+    try (RespClient client = connect("reader")) {
       assertThat(exec(client, "SCRIPT LOAD 'return 1'", "EXISTS n"))
-          .startsWith("*2\r\n" + error)
+          .startsWith("*2\r\n-NOPERM")
           .endsWith("\r\n:0\r\n");
     }
   }
@@ -117,11 +112,10 @@ class ScriptRequestsTest {
   }
 
   @Test
-  void itOutlastsTheRaiseOfTheLevel() throws IOException {
-    level = 5;
-    try (RespClient client = connect("all")) {
-      client.send(LOAD + "\r\n").reply();
-      level = 6;
+  void whatAReaderLoadsRunsTwiceInAWritersTransaction() throws IOException {
+    try (RespClient reader = connect("reader");
+        RespClient client = connect("all")) {
+      reader.send(LOAD + "\r\n").reply();
       String release = "EVALSHA " + SHA + " 1 lock me";
       assertThat(exec(client, "SET lock me", release, release))
           .isEqualTo("*3\r\n+OK\r\n:1\r\n:0\r\n");
@@ -130,15 +124,29 @@ class ScriptRequestsTest {
 
   @Test
   void runningOneOfAThousandEvictsNoOther() throws IOException {
-    level = 5;
-    try (RespClient client = connect("all")) {
+    try (RespClient reader = connect("reader");
+        RespClient client = connect("all")) {
       for (int i = 1; i < 1_000; i++) {
-        client.ask("SCRIPT", "LOAD", LOCK + " -- " + i);
+        reader.ask("SCRIPT", "LOAD", LOCK + " -- " + i);
       }
-      client.ask("SCRIPT", "LOAD", LOCK);
+      reader.ask("SCRIPT", "LOAD", LOCK);
       String other = LockScript.digest(Bytes.utf8(LOCK + " -- 1"));
       assertThat(client.ask("EVALSHA", other, "1", "lock", "me")).isEqualTo(":0\r\n");
       assertThat(client.ask("EVALSHA", SHA, "1", "lock", "me")).isEqualTo(":0\r\n");
+    }
+  }
+
+  /** Else a client could never release its lock: it would load the script again and again. */
+  @Test
+  void theLastScriptIsKnownHoweverManyThereAre() throws IOException {
+    try (RespClient reader = connect("reader");
+        RespClient client = connect("all")) {
+      String loaded = "";
+      for (int i = 0; i <= 1_000; i++) {
+        loaded = reader.ask("SCRIPT", "LOAD", LOCK + " -- " + i);
+      }
+      String digest = loaded.substring("$40\r\n".length()).strip();
+      assertThat(client.ask("EVALSHA", digest, "1", "lock", "me")).isEqualTo(":0\r\n");
     }
   }
 
@@ -152,7 +160,7 @@ class ScriptRequestsTest {
     }
   }
 
-  private RespClient connect(String user) throws IOException {
+private RespClient connect(String user) throws IOException {
     RespClient client = server.connect();
     assertThat(client.ask("AUTH", user, "p")).isEqualTo("+OK\r\n");
     return client;
@@ -166,7 +174,7 @@ class ScriptRequestsTest {
     return client.ask("EXEC");
   }
 
-  /** Refuses what a cluster of that level and so many data groups refuses. */
+  /** Refuses what a cluster of so many data groups refuses. */
   private RedisStore cluster() {
     return (command, options) -> {
       boolean transaction = command instanceof RedisTransaction;
@@ -178,11 +186,7 @@ class ScriptRequestsTest {
         return CompletableFuture.completedFuture(
             new Replicated<>(new RedisReply.Error("CROSSSLOT", "several groups"), -1, false));
       }
-      int plain = transaction ? Feature.LARGE_TRANSACTIONS.level() : Feature.REDIS_STRINGS.level();
-      int needed = calls.stream().anyMatch(GenericCommand.class::isInstance) ? 6 : plain;
-      return level < needed
-          ? CompletableFuture.failedFuture(new LevelTooLowException("needs level " + needed))
-          : redis.execute(command, options);
+      return redis.execute(command, options);
     };
   }
 }

@@ -6,7 +6,6 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
@@ -53,11 +52,6 @@ public final class LibraryArchive implements Archive {
   public int slotOf(Bytes item, SlotRule rule) {
     text(item);
     return 0;
-  }
-
-  @Override
-  public int level(Bytes item) {
-    return Feature.FUNCTIONS.level();
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.raftwood.redis.pubsub.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Message;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
@@ -149,11 +148,6 @@ public final class SubscriptionMachine implements Machine {
   @Override
   public boolean adds(Bytes command) {
     return false;
-  }
-
-  @Override
-  public int commandLevel(Bytes command) {
-    return Feature.SUBSCRIPTIONS.level();
   }
 
   @Override

@@ -71,8 +71,8 @@ class SubscriptionMachineTest {
   }
 
   @Test
-  void theyNeedLevelSixAndNoFreeDisk() {
-    assertThat(new SubscriptionMachine().commandLevel(GOLDEN.get("update"))).isEqualTo(6);
+  void theyNeedNoFreeDisk() {
+
     assertThat(new SubscriptionMachine().adds(GOLDEN.get("update"))).isFalse();
     List<Bytes> arguments = Stream.of("PUBLISH", "a", "m").map(Bytes::utf8).toList();
     Invocation publish = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
