@@ -31,7 +31,6 @@ record GuardRoute(RequestRouter router, Executor executor) implements GuardClien
   }
 
   private RequestOptions options() {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE, false, Deadline.after(TIMEOUT), Optional.empty(), executor);
+    return RequestOptions.linearizable(Deadline.after(TIMEOUT), executor);
   }
 }

@@ -68,6 +68,11 @@ public record RequestOptions(
     this(consistency, staleFallback, deadline, idempotencyKey, executor, Optional.empty());
   }
 
+  /** Options of a request that must see every acknowledged write, without a key or a bundle. */
+  public static RequestOptions linearizable(Deadline deadline, Executor executor) {
+    return new RequestOptions(ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor);
+  }
+
   /** These options without the bundle. */
   public RequestOptions alone() {
     return new RequestOptions(

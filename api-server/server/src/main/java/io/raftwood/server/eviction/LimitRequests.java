@@ -58,8 +58,7 @@ public record LimitRequests(
   public CompletableFuture<Void> set(
       int database, DatabaseLimit limit, boolean force, Deadline deadline) {
     RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor);
+        RequestOptions.linearizable(deadline, executor);
     CompletableFuture<Void> passed = CompletableFuture.completedFuture(null);
     return (database == 0 && limit.evicts() ? requireFlushable(options) : passed)
         .thenCompose(done -> force || !limit.isSet() ? passed : requireRoom(database, limit))

@@ -25,12 +25,7 @@ public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Execut
     for (JRaftGroup replica : replicas.replicas()) {
       if (replica.snapshots().takeWishForEntry()) {
         RequestOptions options =
-            new RequestOptions(
-                ReadConsistency.LINEARIZABLE,
-                false,
-                Deadline.after(PATIENCE),
-                Optional.empty(),
-                replies);
+            RequestOptions.linearizable(Deadline.after(PATIENCE), replies);
         // If it fails, the replica's next snapshot asks again.
         var unused = router.write(replica.group(), NOTHING, options);
       }

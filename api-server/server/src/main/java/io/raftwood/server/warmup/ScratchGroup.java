@@ -130,12 +130,7 @@ final class ScratchGroup implements AutoCloseable {
 
   private void write(KernelCommand command) {
     RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE,
-            false,
-            Deadline.after(PATIENCE),
-            Optional.empty(),
-            runtime.ticker());
+        RequestOptions.linearizable(Deadline.after(PATIENCE), runtime.ticker());
     router(LEADER).write(NAME, command.toCommand(), options).join();
   }
 

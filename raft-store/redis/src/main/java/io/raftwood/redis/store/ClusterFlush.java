@@ -73,12 +73,7 @@ final class ClusterFlush {
   CompletableFuture<Outcome> run(RequestOptions options) {
     // A replica that lags could miss the mark, and let the other groups flush.
     RequestOptions current =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE,
-            false,
-            options.deadline(),
-            Optional.empty(),
-            options.executor());
+        RequestOptions.linearizable(options.deadline(), options.executor());
     CompletableFuture<Void> asked =
         command.ifRedisAlone() || groups.groups().size() > 1
             ? inAllGroups(current, this::ask)

@@ -61,8 +61,7 @@ public final class LibrarySpread {
   /** A group that is unavailable fails it, but does not hold up the others. */
   CompletableFuture<Void> run(Deadline deadline, Executor executor) {
     return groups.replanning(
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor),
+        RequestOptions.linearizable(deadline, executor),
         planned -> {
           List<Group> all = groups.groups();
           if (all.size() < 2) {

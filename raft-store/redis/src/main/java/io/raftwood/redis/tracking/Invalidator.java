@@ -172,8 +172,7 @@ public final class Invalidator {
   }
 
   private static RequestOptions linearizable(Duration timeout, Executor executor) {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE, false, Deadline.after(timeout), Optional.empty(), executor);
+    return RequestOptions.linearizable(Deadline.after(timeout), executor);
   }
 
   private final class Reader implements EventFeed.Listener {

@@ -47,8 +47,7 @@ record TagSearch(GroupClient client, Executor executor, ClusterMap map, Deadline
         .read(
             map.dataGroups().get(group).firstSlot(),
             RuleCheck.forTags(map.sharding().rule(), from).toQuery(),
-            new RequestOptions(
-                ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor))
+            RequestOptions.linearizable(deadline, executor))
         .thenApply(reply -> RuleCheck.Page.LAYOUT.decode(reply.value()))
         .thenComposeAsync(
             page ->

@@ -10,7 +10,8 @@ public abstract sealed class ReplicationException extends RuntimeException
         DiskFullException,
         GroupUnavailableException,
         LevelTooLowException,
-        SlotsMovedException,
+        SendAloneException,
+SlotsMovedException,
         OutcomeUnknownException {
   private static final long serialVersionUID = 1L;
 

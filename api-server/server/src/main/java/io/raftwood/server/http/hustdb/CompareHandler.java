@@ -50,12 +50,7 @@ public final class CompareHandler {
 
   private void compare(ApiExchange call, RecordId id) {
     RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE,
-            false,
-            call.deadline(),
-            Optional.empty(),
-            call.executor());
+        RequestOptions.linearizable(call.deadline(), call.executor());
     call.respondWhen(store.compare(id, options), CompareHandler::reply);
   }
 

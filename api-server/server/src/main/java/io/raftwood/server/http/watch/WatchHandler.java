@@ -130,7 +130,6 @@ public final class WatchHandler {
   }
 
   private RequestOptions linearizable(Executor executor) {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE, false, Deadline.after(request), Optional.empty(), executor);
+    return RequestOptions.linearizable(Deadline.after(request), executor);
   }
 }

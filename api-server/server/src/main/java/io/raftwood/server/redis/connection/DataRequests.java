@@ -224,7 +224,7 @@ final class DataRequests {
       bundle.orderNext(Wakeups.kindOf(call.data().orElseThrow()));
       bundle.orderNextQuery(() -> Neighbours.keysThatShowChanges(call));
       CompletableFuture<Replicated<RedisReply>> reply = execute(call, options);
-      boolean leftOut = Neighbours.spansGroups(reply);
+      boolean leftOut = Neighbours.isLeftOut(reply);
       // A request that is left out begins the next bundle. If it began this one, it runs alone.
       if (!leftOut || replies.isEmpty()) {
         count(call);

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.raft.failure.SendAloneException;
 import static io.raftwood.concurrent.Futures.failure;
 
 import io.raftwood.bytes.Bytes;
@@ -38,7 +39,7 @@ final class Neighbours {
    */
   static boolean areToBlame(boolean writes, CompletableFuture<Replicated<RedisReply>> reply) {
     Optional<Throwable> failure = failure(reply);
-    if (spansGroups(reply)
+    if (isLeftOut(reply)
         || failure.isPresent() && failure.get() instanceof LevelTooLowException) {
       return true;
     }
@@ -53,10 +54,9 @@ final class Neighbours {
   }
 
   /**
-   * Whether the call, or a write before it, was not sent because its keys are in several groups, or
-   * because it could overtake a write to another group.
+   * Whether the call, or a write before it, was not sent because it cannot keep its place in the bundle, or could overtake a write to another group.
    */
-  static boolean spansGroups(CompletableFuture<?> reply) {
-    return failure(reply).filter(SlotsMovedException::isCauseOf).isPresent();
+  static boolean isLeftOut(CompletableFuture<?> reply) {
+    return failure(reply).filter(cause -> cause instanceof SendAloneException || SlotsMovedException.isCauseOf(cause)).isPresent();
   }
 }

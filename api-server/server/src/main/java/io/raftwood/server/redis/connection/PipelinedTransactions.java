@@ -129,7 +129,7 @@ final class PipelinedTransactions {
       // Of no common kind, so that none overtakes another in a second group.
       bundle.orderNext(Optional.of(number));
       CompletableFuture<Replicated<RedisReply>> reply = data.execute("exec", transaction, options);
-      if (Neighbours.spansGroups(reply)) {
+      if (Neighbours.isLeftOut(reply)) {
         break;
       }
       sent.put(number, new Sent(transaction, reply));

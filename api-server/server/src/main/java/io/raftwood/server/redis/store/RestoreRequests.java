@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.store;
 
+import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ByteBudget;
@@ -92,8 +93,8 @@ record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
   private CompletableFuture<Replicated<RedisReply>> executeApart(
       RedisCommand command, RequestOptions options) {
     if (options.bundle().isPresent()) {
-      // This ends the bundle, whose owner then sends the command alone, in its order.
-      return CompletableFuture.failedFuture(new SlotsMovedException("the key's group"));
+      
+      return CompletableFuture.failedFuture(new SendAloneException());
     }
     Reservation held = new Reservation(memory);
     return threads
