@@ -62,7 +62,7 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
       new AtomicReference<>(new CompletableFuture<>());
   private volatile boolean closed;
   private volatile boolean idle;
-  private boolean followsMeta;
+  
   private boolean failing;
 
   /** To be made before {@code runtime} starts. */
@@ -72,8 +72,8 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
     this.cluster = cluster;
     this.replicas = replicas;
     this.runtime = runtime;
-    runtime.serve(
-        PeerMessageKind.DATABASE_USAGE,
+    replicas.onApplied(ClusterMap.META_GROUP, this::hurry);
+runtime.serve(PeerMessageKind.DATABASE_USAGE,
         report -> {
           evictor.receive(report);
           if (idle) {
@@ -115,8 +115,8 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
     CompletableFuture<Void> awaited = nextRound.getAndSet(new CompletableFuture<>());
     try {
       idle = false;
-      followMeta();
-      idle = !evictor.round(System.nanoTime(), memory) && followsMeta;
+      
+      idle = !evictor.round(System.nanoTime(), memory) ;
       failing = false;
     } catch (RuntimeException e) {
       evictor.release();
@@ -132,13 +132,6 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
     awaited.complete(null);
   }
 
-  private void followMeta() {
-    Optional<JRaftGroup> meta = replicas.replica(ClusterMap.META_GROUP);
-    if (!followsMeta && meta.isPresent()) {
-      meta.get().onApplied(this::hurry);
-      followsMeta = true;
-    }
-  }
 
   /** Completes when this node's gate has the limits of now, or that takes too long. */
   CompletableFuture<Void> catchUp() {

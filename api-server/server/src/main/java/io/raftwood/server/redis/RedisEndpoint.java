@@ -253,7 +253,13 @@ public final class RedisEndpoint {
         Kind.SENTINEL_TLS,
         settings.sentinel(),
         new Protocol(ofSentinel, PortMode.SENTINEL, sentinel::announcer));
-    List<LocalCommand> more = new ArrayList<>(cluster.commands());
+    if (!settings.cluster().equals(RedisSettings.Ports.NONE)) {
+listenForClusterClients(cluster);
+}
+}
+
+private void listenForClusterClients(ClusterPort cluster) throws IOException {
+List<LocalCommand> more = new ArrayList<>(cluster.commands());
     // Some libraries look for another master only while they cannot connect to theirs.
     more.add(ServerCommands.unlessCutOff(view, context.commands().get("hello")));
     RedisContext ofCluster = context.with(commandsWith(more, true), context.fence());

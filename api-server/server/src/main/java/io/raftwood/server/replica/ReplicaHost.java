@@ -1,5 +1,6 @@
 package io.raftwood.server.replica;
 
+import java.util.HashMap;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.CacheRoster;
@@ -74,7 +75,8 @@ public final class ReplicaHost
   private final FaultHandler faults;
   private final NodeSeeds seeds;
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
-  private final Set<String> quarantined = new ConcurrentSkipListSet<>();
+  private final Map<String, List<Runnable>> followers = new HashMap<>();
+private final Set<String> quarantined = new ConcurrentSkipListSet<>();
 
   /**
    * The storage and memory of the replicas.
@@ -250,9 +252,20 @@ public final class ReplicaHost
       quarantined.add(spec.group());
     } else {
       quarantined.remove(spec.group());
-      running.put(spec.group(), new JRaftGroup(runtime, spec, itsSettings));
-    }
-  }
+      JRaftGroup replica = new JRaftGroup(runtime, spec, itsSettings);
+running.put(spec.group(), replica);
+for (Runnable task : followers.getOrDefault(spec.group(), List.of())) {
+replica.onApplied(task);
+// The replica may have applied entries already.
+task.run();
+}
+}
+}
+
+/** Like {@link JRaftGroup#onApplied}, for each replica of {@code group} that starts from now on. */
+public synchronized void onApplied(String group, Runnable task) {
+followers.computeIfAbsent(group, any -> new ArrayList<>()).add(task);
+}
 
   /** Stops {@code replica}, which differs from the others, until it is deleted. */
   public synchronized void quarantine(JRaftGroup replica) {

@@ -160,14 +160,7 @@ class ClusterPortTest {
 
   @Test
   void overTlsItNamesTheTlsPorts() throws IOException {
-    TlsFiles files = TestCertificates.node("n1");
-    try (RespClient encrypted =
-        new RespClient(
-            ClientContext.of(Optional.of(files.ca()), Optional.empty(), Optional.empty())
-                .getSocketFactory()
-                .createSocket(
-                    InetAddress.getLoopbackAddress(),
-                    server.port(RedisEndpoint.Kind.CLUSTER_TLS)))) {
+try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.CLUSTER_TLS)) {
       encrypted.ask("AUTH", "anna", "p");
       assertThat(words(encrypted, "CLUSTER SLOTS")).contains("h2 :62", "h1 :61", "h3 :63");
       assertThat(words(encrypted, "CLUSTER SHARDS")).contains("tls-port :62");

@@ -106,14 +106,7 @@ class SentinelPortTest {
 
   @Test
   void overTlsItNamesTheTlsPorts() throws IOException {
-    TlsFiles files = TestCertificates.node("n1");
-    try (RespClient encrypted =
-        new RespClient(
-            ClientContext.of(Optional.of(files.ca()), Optional.empty(), Optional.empty())
-                .getSocketFactory()
-                .createSocket(
-                    InetAddress.getLoopbackAddress(),
-                    server.port(RedisEndpoint.Kind.SENTINEL_TLS)))) {
+try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.SENTINEL_TLS)) {
       assertThat(encrypted.ask("SENTINEL", "get-master-addr-by-name", "mymaster"))
           .isEqualTo(RespClient.request("h2", "32"));
     }

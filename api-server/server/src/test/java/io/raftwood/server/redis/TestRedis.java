@@ -1,5 +1,8 @@
 package io.raftwood.server.redis;
 
+import java.net.InetAddress;
+import io.raftwood.tls.ClientContext;
+import io.raftwood.fixtures.TestCertificates;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.kv.ExpiryCounts;
@@ -131,6 +134,14 @@ public final class TestRedis implements AutoCloseable {
 
   public RespClient connect() throws IOException {
     return new RespClient(port());
+  }
+
+  /** A client of a port for TLS, if that has the certificate of {@code n1}. */
+  RespClient connectEncrypted(RedisEndpoint.Kind kind) throws IOException {
+    return new RespClient(
+        ClientContext.of(Optional.of(TestCertificates.node("n1").ca()), Optional.empty(), Optional.empty())
+            .getSocketFactory()
+            .createSocket(InetAddress.getLoopbackAddress(), port(kind)));
   }
 
   /** Returns once the I/O thread of {@code client} is blocked until {@code end} completes. */

@@ -1,5 +1,6 @@
 package io.raftwood.redis.eviction;
 
+import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,10 +44,7 @@ final class LimitedNode implements EvictionHost {
   final ReplicatedRedisStore store;
   Optional<Boolean> allowFlush = Optional.empty();
 
-/** Whether the log takes measurements. Only objects of an old level need them. */
-boolean measures;
-
-  /** Holds evictions back once their keys are chosen. */
+/** Holds evictions back once their keys are chosen. */
   CompletableFuture<Void> confirmation = CompletableFuture.completedFuture(null);
 
   private final List<DatabaseLimit> limits =
@@ -126,9 +124,9 @@ boolean measures;
             Ownership.INITIAL,
             redis.tablet(),
             command ->
- measures || command.family() != new MeasurementMachine().family()
+ LevelRow.read(redis.tablet()) >= FeatureLevel.OLDEST_SERVED
  ? CompletableFuture.completedFuture(redis.apply(command))
- : CompletableFuture.failedFuture(new GroupUnavailableException("not now")));
+ : CompletableFuture.failedFuture(new GroupUnavailableException("below the oldest served level")));
     return List.of(
         new Group("data-0", SlotRange.ALL, 0, Optional.of(replica)),
         new Group("data-1", SlotRange.ALL, 1, Optional.empty()));

@@ -102,7 +102,7 @@ public final class TransactionCommands {
     }
     return caller
         .ask(session, RedisTransaction.revisions(keys))
-        .thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
+        .thenApply(TransactionCommands::requireSuccess).thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
   }
 
   private static RedisReply watch(
@@ -134,19 +134,16 @@ public final class TransactionCommands {
     // The user may have lost a role since the requests were queued.
     ofData.forEach(call -> requireData(session, call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
-      return CompletableFuture.completedFuture(replies(session, calls, List.of()));
+      return CompletableFuture.completedFuture(replyToExec(statistics, session, calls, new RedisReply.Array(List.of())));
     }
     List<RedisCommand> data = ofData.stream().map(ParsedRequest::inTransaction).toList();
     return caller
         .ask(session, new RedisTransaction(ended.watched(), data))
         .thenApply(
-            done ->
-                done instanceof RedisReply.Array all
-                    ? replies(session, calls, all.replies())
-                    : out -> out.reply(done));
-  }
+            done -> replyToExec(statistics, session, calls, done));
+}
 
-  private void requireData(Session session, ParsedRequest call) {
+private void requireData(Session session, ParsedRequest call) {
     try {
       Refusals.requireData(session.user(), call);
     } catch (RedisSyntaxException e) {
@@ -240,14 +237,25 @@ public final class TransactionCommands {
     return bytes;
   }
 
+  private static RedisReply requireSuccess(RedisReply reply) {
+    if (reply instanceof RedisReply.Error error) {
+      throw new RedisSyntaxException(error);
+    }
+    return reply;
+  }
+
   /**
-   * The replies to all requests. Connection commands are executed only here, on the connection's
-   * thread: they do not touch data.
+   * The reply to {@code EXEC}, from the store's reply to the data commands among {@code calls}. Connection commands are executed only here, on the connection's thread: they do not touch data.
+   *
+   * @throws RedisSyntaxException when the store has refused the transaction
    */
-  private Reply replies(Session session, List<ParsedRequest> calls, List<RedisReply> ofData) {
+  public static Reply replyToExec(Statistics statistics, Session session, List<ParsedRequest> calls, RedisReply done) {
+    if (!(requireSuccess(done) instanceof RedisReply.Array ofData)) {
+      return out -> out.reply(done);
+    }
     return out -> {
-      Iterator<RedisReply> next = ofData.iterator();
-      out.array(calls.size());
+      Iterator<RedisReply> next = ofData.replies().iterator();
+out.array(calls.size());
       for (ParsedRequest call : calls) {
         if (call.own().isPresent()) {
           replyOwn(session, call, out);

@@ -15,10 +15,9 @@ import java.util.concurrent.CompletableFuture;
 public record TransactionRunner(
     ConnectionStore store, CrossingCounter crossings, SharedContext shared) {
   /**
-   * The store's reply; the future fails with a {@link RedisSyntaxException} if that is an error. It
-   * completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
+   * The store's reply. It completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
-  CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
+CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     session.node().count(crossings, "multi", calls);
     return AuditedCommand.run(
             shared.audit(),
@@ -28,16 +27,10 @@ public record TransactionRunner(
             session.node().adapt(shared.options(session.executor(), Optional.empty())),
             options -> session.tracking().store(store).execute(calls, options))
         .thenApply(
-            done -> {
-              RedisReply reply = calls.writes() ? done.value() : admitted(session, done.value());
-              if (reply instanceof RedisReply.Error error) {
-                throw new RedisSyntaxException(error);
-              }
-              return reply;
-            });
-  }
+            done -> calls.writes() ? done.value() : admitted(session, done.value()));
+}
 
-  /** The copies of the calls are garbage by now, and must not count against their own reply. */
+/** The copies of the calls are garbage by now, and must not count against their own reply. */
   private RedisReply admitted(Session session, RedisReply reply) {
     session.memory().work().release();
     return OutputBufferAccount.admitted(reply, shared.replies());

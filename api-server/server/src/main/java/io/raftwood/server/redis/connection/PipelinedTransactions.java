@@ -1,5 +1,6 @@
 package io.raftwood.server.redis.connection;
 
+import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -170,27 +171,17 @@ final class PipelinedTransactions {
 
   private void reply(ParsedRequest multi, Sent sent) {
     sender.send(multi, RedisReply.OK);
-    for (int i = 0; i < sent.transaction().calls().size(); i++) {
+    List<ParsedRequest> calls = new ArrayList<>();
+for (int i = 0; i < sent.transaction().calls().size(); i++) {
       ParsedRequest call = waiting.take();
-      sender.queued(call);
+      calls.add(call);
+sender.queued(call);
       session.memory().release(call.request().granted());
     }
     session.node().count(context.backend().crossings(), "multi", sent.transaction());
     sender.sendLocal(
         List.of(waiting.take()),
-        sent.reply().thenApply(done -> replyToExec(sent.transaction(), done.value())));
+        sent.reply().thenApply(done -> TransactionCommands.replyToExec(context.metrics().statistics(), session, calls, done.value())));
   }
 
-  private Reply replyToExec(RedisTransaction transaction, RedisReply reply) {
-    if (reply instanceof RedisReply.Error error) {
-      throw new RedisSyntaxException(error);
-    }
-    if (reply instanceof RedisReply.Array all) {
-      Iterator<RedisReply> each = all.replies().iterator();
-      transaction
-          .calls()
-          .forEach(call -> context.metrics().statistics().lookedUp(call, each.next()));
-    }
-    return out -> out.reply(reply);
-  }
 }

@@ -75,19 +75,21 @@ public final class RequestQueue {
   }
 
   public void add(Request request, long nanos) {
-    waiting.add(
-        session.node().sentinel() || isHidden(request)
-            ? ParsedRequest.local(request, context.commands(), nanos, session.database())
-            : ParsedRequest.of(request, context.commands(), nanos, session.database()));
+    
+    ParsedRequest call =
+        session.node().sentinel() ? local(request, nanos) : ParsedRequest.of(request, context.commands(), nanos, session.database());
+    waiting.add(isHidden(call) ? local(request, nanos) : call);
   }
 
-  private boolean isHidden(Request request) {
-    return !request.arguments().isEmpty()
-        && !context.backend().json().getAsBoolean()
-        && CommandTable.has(Arguments.lower(request.arguments().get(0)), CommandFlag.JSON);
+  private ParsedRequest local(Request request, long nanos) {
+    return ParsedRequest.local(request, context.commands(), nanos, session.database());
   }
 
-  /** Queues a protocol error: {@code error} is the connection's last reply. */
+  private boolean isHidden(ParsedRequest call) {
+    return !context.backend().json().getAsBoolean() && CommandTable.has(call.name(), CommandFlag.JSON);
+  }
+
+/** Queues a protocol error: {@code error} is the connection's last reply. */
   public void addEnd(String error, long nanos) {
     LocalCommand end =
         LocalCommand.open(
