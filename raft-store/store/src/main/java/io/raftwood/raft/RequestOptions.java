@@ -70,7 +70,8 @@ public record RequestOptions(
 
   /** Options of a request that must see every acknowledged write, without a key or a bundle. */
   public static RequestOptions linearizable(Deadline deadline, Executor executor) {
-    return new RequestOptions(ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor);
+    return new RequestOptions(
+        ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), executor);
   }
 
   /** These options without the bundle. */

@@ -18,7 +18,6 @@ import io.raftwood.redis.eviction.EvictionHost;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.Units;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -57,8 +56,7 @@ public record LimitRequests(
   @Override
   public CompletableFuture<Void> set(
       int database, DatabaseLimit limit, boolean force, Deadline deadline) {
-    RequestOptions options =
-        RequestOptions.linearizable(deadline, executor);
+    RequestOptions options = RequestOptions.linearizable(deadline, executor);
     CompletableFuture<Void> passed = CompletableFuture.completedFuture(null);
     return (database == 0 && limit.evicts() ? requireFlushable(options) : passed)
         .thenCompose(done -> force || !limit.isSet() ? passed : requireRoom(database, limit))

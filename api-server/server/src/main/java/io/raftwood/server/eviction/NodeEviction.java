@@ -62,7 +62,7 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
       new AtomicReference<>(new CompletableFuture<>());
   private volatile boolean closed;
   private volatile boolean idle;
-  
+
   private boolean failing;
 
   /** To be made before {@code runtime} starts. */
@@ -73,7 +73,8 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
     this.replicas = replicas;
     this.runtime = runtime;
     replicas.onApplied(ClusterMap.META_GROUP, this::hurry);
-runtime.serve(PeerMessageKind.DATABASE_USAGE,
+    runtime.serve(
+        PeerMessageKind.DATABASE_USAGE,
         report -> {
           evictor.receive(report);
           if (idle) {
@@ -115,8 +116,8 @@ runtime.serve(PeerMessageKind.DATABASE_USAGE,
     CompletableFuture<Void> awaited = nextRound.getAndSet(new CompletableFuture<>());
     try {
       idle = false;
-      
-      idle = !evictor.round(System.nanoTime(), memory) ;
+
+      idle = !evictor.round(System.nanoTime(), memory);
       failing = false;
     } catch (RuntimeException e) {
       evictor.release();
@@ -131,7 +132,6 @@ runtime.serve(PeerMessageKind.DATABASE_USAGE,
     }
     awaited.complete(null);
   }
-
 
   /** Completes when this node's gate has the limits of now, or that takes too long. */
   CompletableFuture<Void> catchUp() {

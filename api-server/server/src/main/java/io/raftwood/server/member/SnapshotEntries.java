@@ -2,14 +2,12 @@ package io.raftwood.server.member;
 
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -24,8 +22,7 @@ public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Execut
   public void tick() {
     for (JRaftGroup replica : replicas.replicas()) {
       if (replica.snapshots().takeWishForEntry()) {
-        RequestOptions options =
-            RequestOptions.linearizable(Deadline.after(PATIENCE), replies);
+        RequestOptions options = RequestOptions.linearizable(Deadline.after(PATIENCE), replies);
         // If it fails, the replica's next snapshot asks again.
         var unused = router.write(replica.group(), NOTHING, options);
       }

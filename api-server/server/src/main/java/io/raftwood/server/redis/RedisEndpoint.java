@@ -37,8 +37,8 @@ import io.raftwood.server.redis.connection.ClientSocket;
 import io.raftwood.server.redis.connection.RedisConnection;
 import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.connection.SubscriptionFence;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
@@ -221,7 +221,7 @@ public final class RedisEndpoint {
   }
 
   /** A script ends at its limits, at the same step on every replica, and in no other way. */
-  private static Reply killScript(Session session, List<Bytes> arguments) {
+  private static RespReply killScript(Session session, List<Bytes> arguments) {
     throw LocalCommand.refused("NOTBUSY", "No scripts in execution right now.");
   }
 
@@ -254,12 +254,12 @@ public final class RedisEndpoint {
         settings.sentinel(),
         new Protocol(ofSentinel, PortMode.SENTINEL, sentinel::announcer));
     if (!settings.cluster().equals(RedisSettings.Ports.NONE)) {
-listenForClusterClients(cluster);
-}
-}
+      listenForClusterClients(cluster);
+    }
+  }
 
-private void listenForClusterClients(ClusterPort cluster) throws IOException {
-List<LocalCommand> more = new ArrayList<>(cluster.commands());
+  private void listenForClusterClients(ClusterPort cluster) throws IOException {
+    List<LocalCommand> more = new ArrayList<>(cluster.commands());
     // Some libraries look for another master only while they cannot connect to theirs.
     more.add(ServerCommands.unlessCutOff(view, context.commands().get("hello")));
     RedisContext ofCluster = context.with(commandsWith(more, true), context.fence());

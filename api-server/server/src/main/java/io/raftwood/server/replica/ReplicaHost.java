@@ -1,6 +1,5 @@
 package io.raftwood.server.replica;
 
-import java.util.HashMap;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.CacheRoster;
@@ -45,6 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class ReplicaHost
   private final NodeSeeds seeds;
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
   private final Map<String, List<Runnable>> followers = new HashMap<>();
-private final Set<String> quarantined = new ConcurrentSkipListSet<>();
+  private final Set<String> quarantined = new ConcurrentSkipListSet<>();
 
   /**
    * The storage and memory of the replicas.
@@ -253,19 +253,21 @@ private final Set<String> quarantined = new ConcurrentSkipListSet<>();
     } else {
       quarantined.remove(spec.group());
       JRaftGroup replica = new JRaftGroup(runtime, spec, itsSettings);
-running.put(spec.group(), replica);
-for (Runnable task : followers.getOrDefault(spec.group(), List.of())) {
-replica.onApplied(task);
-// The replica may have applied entries already.
-task.run();
-}
-}
-}
+      running.put(spec.group(), replica);
+      for (Runnable task : followers.getOrDefault(spec.group(), List.of())) {
+        replica.onApplied(task);
+        // The replica may have applied entries already.
+        task.run();
+      }
+    }
+  }
 
-/** Like {@link JRaftGroup#onApplied}, for each replica of {@code group} that starts from now on. */
-public synchronized void onApplied(String group, Runnable task) {
-followers.computeIfAbsent(group, any -> new ArrayList<>()).add(task);
-}
+  /**
+   * Like {@link JRaftGroup#onApplied}, for each replica of {@code group} that starts from now on.
+   */
+  public synchronized void onApplied(String group, Runnable task) {
+    followers.computeIfAbsent(group, any -> new ArrayList<>()).add(task);
+  }
 
   /** Stops {@code replica}, which differs from the others, until it is deleted. */
   public synchronized void quarantine(JRaftGroup replica) {

@@ -23,7 +23,6 @@ import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.RaftGroup;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;

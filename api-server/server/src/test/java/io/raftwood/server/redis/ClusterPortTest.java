@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.sentinel.Hello;
@@ -14,10 +13,7 @@ import io.raftwood.server.redis.sentinel.Hello.Ports;
 import io.raftwood.server.redis.sentinel.Hello.State;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.Topology;
-import io.raftwood.tls.ClientContext;
-import io.raftwood.tls.TlsFiles;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,7 +156,7 @@ class ClusterPortTest {
 
   @Test
   void overTlsItNamesTheTlsPorts() throws IOException {
-try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.CLUSTER_TLS)) {
+    try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.CLUSTER_TLS)) {
       encrypted.ask("AUTH", "anna", "p");
       assertThat(words(encrypted, "CLUSTER SLOTS")).contains("h2 :62", "h1 :61", "h3 :63");
       assertThat(words(encrypted, "CLUSTER SHARDS")).contains("tls-port :62");

@@ -11,9 +11,9 @@ import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.connection.RedisContext;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.ConnectionMemory;
 import io.raftwood.server.redis.session.LocalEndpoint;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -110,7 +110,7 @@ class LongArgumentsTest {
             .toList();
     ParsedRequest call =
         ParsedRequest.of(new Request(arguments, Optional.empty(), 0, 0), context.commands(), 0, 0);
-    Reply reply;
+    RespReply reply;
     try {
       reply =
           call.own().isPresent()

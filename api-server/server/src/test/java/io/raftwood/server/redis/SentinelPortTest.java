@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.sentinel.Hello;
@@ -12,10 +11,7 @@ import io.raftwood.server.redis.sentinel.Hello.Choice;
 import io.raftwood.server.redis.sentinel.Hello.Ports;
 import io.raftwood.server.redis.sentinel.Hello.State;
 import io.raftwood.server.redis.sentinel.MasterElection;
-import io.raftwood.tls.ClientContext;
-import io.raftwood.tls.TlsFiles;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +102,7 @@ class SentinelPortTest {
 
   @Test
   void overTlsItNamesTheTlsPorts() throws IOException {
-try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.SENTINEL_TLS)) {
+    try (RespClient encrypted = server.connectEncrypted(RedisEndpoint.Kind.SENTINEL_TLS)) {
       assertThat(encrypted.ask("SENTINEL", "get-master-addr-by-name", "mymaster"))
           .isEqualTo(RespClient.request("h2", "32"));
     }

@@ -1,10 +1,8 @@
 package io.raftwood.server.redis;
 
-import java.net.InetAddress;
-import io.raftwood.tls.ClientContext;
-import io.raftwood.fixtures.TestCertificates;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bench.client.RespClient;
+import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.settings.HttpsSettings;
@@ -18,7 +16,9 @@ import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
+import io.raftwood.tls.ClientContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -139,7 +139,8 @@ public final class TestRedis implements AutoCloseable {
   /** A client of a port for TLS, if that has the certificate of {@code n1}. */
   RespClient connectEncrypted(RedisEndpoint.Kind kind) throws IOException {
     return new RespClient(
-        ClientContext.of(Optional.of(TestCertificates.node("n1").ca()), Optional.empty(), Optional.empty())
+        ClientContext.of(
+                Optional.of(TestCertificates.node("n1").ca()), Optional.empty(), Optional.empty())
             .getSocketFactory()
             .createSocket(InetAddress.getLoopbackAddress(), port(kind)));
   }

@@ -31,7 +31,7 @@ final class NodeWaits {
   private final Map<Long, Wait> waits = new LinkedHashMap<>();
   private final Map<Long, Wait> unsent = new LinkedHashMap<>();
   private final List<Long> ended = new ArrayList<>();
-  private final TakeOrder takes = new TakeOrder();
+  private final OrderedWakeups takes = new OrderedWakeups();
 
   /** The node that has accepted all updates since a first one. */
   private Optional<String> leader = Optional.empty();

@@ -8,7 +8,6 @@ import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.ReplicationException;
@@ -72,8 +71,7 @@ final class ClusterFlush {
   /** Fails as {@link GroupClient#write} if no key is known to be gone. */
   CompletableFuture<Outcome> run(RequestOptions options) {
     // A replica that lags could miss the mark, and let the other groups flush.
-    RequestOptions current =
-        RequestOptions.linearizable(options.deadline(), options.executor());
+    RequestOptions current = RequestOptions.linearizable(options.deadline(), options.executor());
     CompletableFuture<Void> asked =
         command.ifRedisAlone() || groups.groups().size() > 1
             ? inAllGroups(current, this::ask)

@@ -1,50 +1,28 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.CrowdedWrites;
-import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.failure.DiskFullException;
-import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
-import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisListing;
-import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReplyCodec;
-import io.raftwood.redis.eviction.LimitGate;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -53,9 +31,10 @@ import java.util.function.Supplier;
  */
 record CommandSender(GroupClient client, TransactionSteps encoder, Flushes flushes) {
   /**
-   * Sends {@code command} to the group of {@code key}, which owns {@code slots}. Each attempt encodes anew: steps that were kept for a retry would be one more copy.
+   * Sends {@code command} to the group of {@code key}, which owns {@code slots}. Each attempt
+   * encodes anew: steps that were kept for a retry would be one more copy.
    */
-CompletableFuture<Replicated<RedisReply>> send(
+  CompletableFuture<Replicated<RedisReply>> send(
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
       return attempt(options, () -> together(key, encoder.together(transaction, slots), options));
@@ -73,11 +52,12 @@ CompletableFuture<Replicated<RedisReply>> send(
   }
 
   /** Sends a transaction of Redis that is encoded already. */
-CompletableFuture<Replicated<RedisReply>> send(Transaction steps, RoutingKey key, RequestOptions options) {
-return attempt(options, () -> together(key, steps, options));
-}
+  CompletableFuture<Replicated<RedisReply>> send(
+      Transaction steps, RoutingKey key, RequestOptions options) {
+    return attempt(options, () -> together(key, steps, options));
+  }
 
-/**
+  /**
    * Only a transaction carries a work limit, and a read-only script is usually sent without one.
    */
   private boolean needsWorkMax(RedisCommand read, RequestOptions options) {
@@ -125,7 +105,8 @@ return attempt(options, () -> together(key, steps, options));
   }
 
   /** Sends a transaction; a read-only one bypasses the log. */
-  private CompletableFuture<Replicated<RedisReply>> transact(RoutingKey key,
+  private CompletableFuture<Replicated<RedisReply>> transact(
+      RoutingKey key,
       Transaction steps,
       RequestOptions options,
       Function<TransactionResult, RedisReply> replies) {

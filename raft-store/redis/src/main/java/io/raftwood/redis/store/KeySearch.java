@@ -1,6 +1,5 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.raft.Slot;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
@@ -11,6 +10,7 @@ import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.failure.GroupUnavailableException;

@@ -8,7 +8,6 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -18,7 +17,6 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 

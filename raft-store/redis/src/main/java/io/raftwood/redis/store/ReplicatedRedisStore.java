@@ -1,32 +1,18 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.raft.failure.SendAloneException;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.CrowdedWrites;
-import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.raft.failure.SlotsMovedException;
-import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.raft.transaction.Transaction.Step;
-import io.raftwood.raft.transaction.TransactionCodec;
-import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
-import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
-import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
@@ -34,30 +20,28 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.eviction.LimitGate;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
-/** The store of Redis' clients over replicated groups. It chooses the groups of a command; {@link WriteAdmission} and {@link CommandSender} take it from there. */
+/**
+ * The store of Redis' clients over replicated groups. It chooses the groups of a command; {@link
+ * WriteAdmission} and {@link CommandSender} take it from there.
+ */
 public final class ReplicatedRedisStore implements GroupStore {
-
 
   private final GroupClient client;
   private final KvGroups groups;
   private final StorePolicy policy;
   private final Flushes flushes;
   private final LibrarySpread libraries;
-  
+
   private final BooleanSupplier mayLackPins;
   private final WriteAdmission admission;
 
@@ -89,13 +73,13 @@ public final class ReplicatedRedisStore implements GroupStore {
       LimitGate limits) {
     this.mayLackPins = mayLackPins;
     this.policy = policy;
-    
+
     this.client = client;
     this.groups = groups;
     this.flushes = new Flushes(client, groups, policy.mayFlush());
     this.libraries = new LibrarySpread(client, groups);
-CommandSender sender = new CommandSender(client, new TransactionSteps(policy), flushes);
-this.admission = new WriteAdmission(sender, limits, this::route);
+    CommandSender sender = new CommandSender(client, new TransactionSteps(policy), flushes);
+    this.admission = new WriteAdmission(sender, limits, this::route);
   }
 
   @Override
@@ -184,7 +168,8 @@ this.admission = new WriteAdmission(sender, limits, this::route);
     if (route.slots().isEmpty() || admission.isAtLimit(together)) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    return admission.send(together, route, route.slots().get(), options)
+    return admission
+        .send(together, route, route.slots().get(), options)
         .thenApply(
             done ->
                 Optional.of(done.value())
@@ -263,5 +248,4 @@ this.admission = new WriteAdmission(sender, limits, this::route);
                 + " tag, or use one command for each key")
             .formatted(groups));
   }
-
 }

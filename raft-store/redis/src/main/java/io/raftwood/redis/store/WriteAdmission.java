@@ -1,52 +1,26 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.raft.failure.SendAloneException;
-import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.CrowdedWrites;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Family;
-import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.DiskFullException;
-import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.raft.failure.SlotsMovedException;
+import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.raft.transaction.Transaction.Step;
-import io.raftwood.raft.transaction.TransactionCodec;
-import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
-import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisListing;
-import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.eviction.LimitGate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * Decides whether and how a command goes to its group while its database is at its limit, or disks
@@ -92,9 +66,8 @@ final class WriteAdmission {
   private QueueBacklogs.Reader reader(RequestOptions options) {
     return read -> {
       Deadline deadline = Deadline.after(OWN_READ_TIMEOUT);
-      return store.execute(
-              read,
-              RequestOptions.linearizable(deadline, options.executor()))
+      return store
+          .execute(read, RequestOptions.linearizable(deadline, options.executor()))
           .thenApply(Replicated::value);
     };
   }
@@ -134,7 +107,7 @@ final class WriteAdmission {
       RequestOptions options) {
     if (options.bundle().isPresent()) {
       // The later writes of the bundle would overtake this one.
-return CompletableFuture.failedFuture(new SendAloneException());
+      return CompletableFuture.failedFuture(new SendAloneException());
     }
     Optional<CompletableFuture<Void>> waited = limits.waitFor(full, options.deadline());
     if (waited.isPresent()) {
@@ -173,12 +146,9 @@ return CompletableFuture.failedFuture(new SendAloneException());
     CompletableFuture<Replicated<RedisReply>> replies =
         allowance
             .prepare(calls.calls(), reader(options))
-            .thenCompose(
-                ready -> sender.send(steps, key, options.alone()));
+            .thenCompose(ready -> sender.send(steps, key, options.alone()));
     return Optional.of(
-        command instanceof RedisTransaction
-            ? replies
-            : replies.thenApply(WriteAdmission::only));
+        command instanceof RedisTransaction ? replies : replies.thenApply(WriteAdmission::only));
   }
 
   /** Unwraps the reply to a transaction of one command. */
@@ -187,5 +157,4 @@ return CompletableFuture.failedFuture(new SendAloneException());
         ? new Replicated<>(array.replies().get(0), done.appliedIndex(), done.stale())
         : done;
   }
-
 }

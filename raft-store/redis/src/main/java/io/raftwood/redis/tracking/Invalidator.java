@@ -11,7 +11,6 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.RedisReply;

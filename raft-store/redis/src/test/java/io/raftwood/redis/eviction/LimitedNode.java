@@ -1,7 +1,5 @@
 package io.raftwood.redis.eviction;
 
-import io.raftwood.raft.apply.LevelRow;
-import io.raftwood.raft.failure.GroupUnavailableException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -21,6 +19,8 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.apply.LevelRow;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.CommandTable;
@@ -44,7 +44,7 @@ final class LimitedNode implements EvictionHost {
   final ReplicatedRedisStore store;
   Optional<Boolean> allowFlush = Optional.empty();
 
-/** Holds evictions back once their keys are chosen. */
+  /** Holds evictions back once their keys are chosen. */
   CompletableFuture<Void> confirmation = CompletableFuture.completedFuture(null);
 
   private final List<DatabaseLimit> limits =
@@ -124,9 +124,10 @@ final class LimitedNode implements EvictionHost {
             Ownership.INITIAL,
             redis.tablet(),
             command ->
- LevelRow.read(redis.tablet()) >= FeatureLevel.OLDEST_SERVED
- ? CompletableFuture.completedFuture(redis.apply(command))
- : CompletableFuture.failedFuture(new GroupUnavailableException("below the oldest served level")));
+                LevelRow.read(redis.tablet()) >= FeatureLevel.OLDEST_SERVED
+                    ? CompletableFuture.completedFuture(redis.apply(command))
+                    : CompletableFuture.failedFuture(
+                        new GroupUnavailableException("below the oldest served level")));
     return List.of(
         new Group("data-0", SlotRange.ALL, 0, Optional.of(replica)),
         new Group("data-1", SlotRange.ALL, 1, Optional.empty()));

@@ -5,7 +5,6 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.kv.machine.RuleCheck;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

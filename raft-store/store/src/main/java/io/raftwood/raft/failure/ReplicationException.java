@@ -11,7 +11,7 @@ public abstract sealed class ReplicationException extends RuntimeException
         GroupUnavailableException,
         LevelTooLowException,
         SendAloneException,
-SlotsMovedException,
+        SlotsMovedException,
         OutcomeUnknownException {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,6 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.compare.CompareStore;
 import io.raftwood.kv.compare.Comparison;
 import io.raftwood.kv.compare.Comparison.Diverged;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
@@ -49,8 +48,7 @@ public final class CompareHandler {
   }
 
   private void compare(ApiExchange call, RecordId id) {
-    RequestOptions options =
-        RequestOptions.linearizable(call.deadline(), call.executor());
+    RequestOptions options = RequestOptions.linearizable(call.deadline(), call.executor());
     call.respondWhen(store.compare(id, options), CompareHandler::reply);
   }
 

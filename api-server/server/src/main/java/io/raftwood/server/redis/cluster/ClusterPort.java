@@ -5,7 +5,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.command.Subcommands;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.Topology;
 import io.raftwood.server.redis.session.LocalCommand;
@@ -56,7 +56,7 @@ public record ClusterPort(
 
   /** After an error clients ask the next node. An old answer would keep them at an old master. */
   private LocalCommand ofShard(
-      String subcommand, int arity, BiFunction<OneShard, List<Bytes>, Reply> body) {
+      String subcommand, int arity, BiFunction<OneShard, List<Bytes>, RespReply> body) {
     return LocalCommand.of(
         "cluster|" + subcommand,
         arity,
@@ -67,12 +67,12 @@ public record ClusterPort(
                 arguments));
   }
 
-  private Reply info(Session session, List<Bytes> arguments) {
+  private RespReply info(Session session, List<Bytes> arguments) {
     String text = shard(session.node()).map(OneShard::info).orElse(OneShard.INFO_OF_NONE);
     return out -> out.text(text);
   }
 
-  private static Reply keySlot(Session session, List<Bytes> arguments) {
+  private static RespReply keySlot(Session session, List<Bytes> arguments) {
     if (arguments.get(2).length() > KvLimits.KEY_BYTES_MAX) {
       throw LocalCommand.refused("a key has at most " + KvLimits.KEY_BYTES_MAX + " bytes");
     }

@@ -2,8 +2,8 @@ package io.raftwood.server.redis.cluster;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.ClusterSlot;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.sentinel.Topology;
 import io.raftwood.server.redis.sentinel.Topology.Instance;
 import io.raftwood.server.redis.session.LocalCommand;
@@ -131,7 +131,7 @@ record OneShard(Topology topology, boolean encrypted) {
     return all().stream().map(one -> line(one) + "\n").collect(Collectors.joining());
   }
 
-  Reply replicasOf(Bytes id) {
+  RespReply replicasOf(Bytes id) {
     Instance named =
         all().stream()
             .filter(one -> Bytes.utf8(Topology.id(one.node())).equals(id))

@@ -6,7 +6,7 @@ import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.Refusals;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** {@code CLIENT}: names, lists, kills and unblocks connections. */
 public final class ClientCommands {
-  private static final Reply OK = out -> out.reply(RedisReply.OK);
+  private static final RespReply OK = out -> out.reply(RedisReply.OK);
 
   /** Small, because each of thousands of connections keeps three such names. */
   private static final int NAME_BYTES_MAX = 1024;
@@ -75,16 +75,16 @@ public final class ClientCommands {
         LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo));
   }
 
-  private static Reply name(Session session, List<Bytes> arguments) {
+  private static RespReply name(Session session, List<Bytes> arguments) {
     return session.name().isEmpty() ? out -> out.nil() : out -> out.bulk(session.name());
   }
 
-  private static Reply setName(Session session, List<Bytes> arguments) {
+  private static RespReply setName(Session session, List<Bytes> arguments) {
     session.rename(checkedName(arguments.get(2)));
     return OK;
   }
 
-  private static Reply setInfo(Session session, List<Bytes> arguments) {
+  private static RespReply setInfo(Session session, List<Bytes> arguments) {
     String attribute = Arguments.lower(arguments.get(2));
     String value = checked(arguments.get(3), attribute);
     switch (attribute) {
@@ -115,12 +115,12 @@ public final class ClientCommands {
     return text.toUtf8();
   }
 
-  private static Reply info(Session session, List<Bytes> arguments) {
+  private static RespReply info(Session session, List<Bytes> arguments) {
     return out -> out.text(session.info().line() + "\n");
   }
 
   /** Without the role admin, only the user's own connections: an RQ worker looks for itself. */
-  private Reply list(Session session, List<Bytes> arguments) {
+  private RespReply list(Session session, List<Bytes> arguments) {
     boolean all = session.user().may(Role.ADMIN);
     if (!all && (session.user().isUndecided() || session.user().isReadOnly())) {
       throw Refusals.forbidden(session.user(), "client|list");
@@ -164,7 +164,7 @@ public final class ClientCommands {
   }
 
   /** The new mode already decides whether this reply is sent. */
-  private static Reply reply(Session session, List<Bytes> arguments) {
+  private static RespReply reply(Session session, List<Bytes> arguments) {
     session.replyIn(
         switch (Arguments.lower(arguments.get(2))) {
           case "on" -> ReplyMode.ON;
@@ -175,7 +175,7 @@ public final class ClientCommands {
     return OK;
   }
 
-  private static Reply ignoreSwitch(Session session, List<Bytes> arguments) {
+  private static RespReply ignoreSwitch(Session session, List<Bytes> arguments) {
     if (!List.of("on", "off").contains(Arguments.lower(arguments.get(2)))) {
       throw LocalCommand.refused("syntax error");
     }

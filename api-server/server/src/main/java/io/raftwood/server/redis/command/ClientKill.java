@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> close)
     implements LocalCommand.DirectBody {
   @Override
-  public Reply run(Session caller, List<Bytes> arguments) {
+  public RespReply run(Session caller, List<Bytes> arguments) {
     if (arguments.size() == 3) {
       if (kill(caller, List.of(filter("addr", arguments.get(2), caller))) == 0) {
         throw LocalCommand.refused("No such client");

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
@@ -24,7 +24,7 @@ record ClientUnblock(Supplier<Collection<Session>> sessions) implements LocalCom
       new RedisReply.Error("UNBLOCKED", "client unblocked via CLIENT UNBLOCK");
 
   @Override
-  public Reply run(Session session, List<Bytes> arguments) {
+  public RespReply run(Session session, List<Bytes> arguments) {
     if (arguments.size() > 4) {
       throw LocalCommand.refused("syntax error");
     }

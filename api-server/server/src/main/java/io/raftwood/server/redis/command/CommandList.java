@@ -8,8 +8,8 @@ import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.StreamRead;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Session;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class CommandList {
   private final Map<String, CommandSignature> forms = new TreeMap<>();
 
   /** The full list, encoded once: a transaction may request it thousands of times. */
-  private final Reply everything;
+  private final RespReply everything;
 
   /** Whether the list has all that a cluster client needs to choose a node for a command. */
   private final boolean routing;
@@ -98,11 +98,11 @@ public final class CommandList {
     forms.values().forEach(form -> write(form, out));
   }
 
-  private Reply count(Session session, List<Bytes> arguments) {
+  private RespReply count(Session session, List<Bytes> arguments) {
     return out -> out.number(forms.size());
   }
 
-  private Reply info(Session session, List<Bytes> arguments) {
+  private RespReply info(Session session, List<Bytes> arguments) {
     if (arguments.size() == 2) {
       return everything;
     }
@@ -120,7 +120,7 @@ public final class CommandList {
     };
   }
 
-  private Reply names(Session session, List<Bytes> arguments) {
+  private RespReply names(Session session, List<Bytes> arguments) {
     List<String> names =
         forms.values().stream().filter(filter(arguments)).map(CommandSignature::name).toList();
     return out -> {
@@ -154,7 +154,7 @@ public final class CommandList {
         CommandTable.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
   }
 
-  private Reply keys(Session session, List<Bytes> arguments) {
+  private RespReply keys(Session session, List<Bytes> arguments) {
     List<Bytes> call = arguments.subList(2, arguments.size());
     CommandSignature form = subcommand(call).orElse(forms.get(Arguments.lower(call.get(0))));
     if (form == null) {

@@ -9,7 +9,7 @@ import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
@@ -50,7 +50,7 @@ record ConfigCommands(NodeView node) {
         LocalCommand.of("config|set", -4, (session, arguments) -> set(arguments)));
   }
 
-  private Reply get(Session session, List<Bytes> arguments) {
+  private RespReply get(Session session, List<Bytes> arguments) {
     if (arguments.stream().mapToLong(argument -> Math.max(1, argument.length())).sum()
         > PATTERNS_BYTES_MAX) {
       throw LocalCommand.refused(
@@ -79,7 +79,7 @@ record ConfigCommands(NodeView node) {
   }
 
   /** Libraries turn on the notifications that they need, and do not start if that fails. */
-  private static Reply set(List<Bytes> arguments) {
+  private static RespReply set(List<Bytes> arguments) {
     if (Set.of("maxmemory", "maxmemory-policy").contains(Arguments.lower(arguments.get(2)))) {
       throw LocalCommand.refused(
           "CONFIG SET is not supported: use 'raftwood admin databases limit'");

@@ -5,7 +5,7 @@ import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.tracking.TrackingTable;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
 import java.lang.management.ManagementFactory;
@@ -53,7 +53,7 @@ public record InfoCommand(
           .collect(Collectors.joining());
 
   /** The reply, with {@code more} sections. */
-  public Reply run(Session session, List<Bytes> arguments, Map<String, String> more) {
+  public RespReply run(Session session, List<Bytes> arguments, Map<String, String> more) {
     Set<String> wanted =
         arguments.stream().skip(1).map(Arguments::lower).collect(Collectors.toSet());
     Map<String, Supplier<String>> all = sections(session, wanted);

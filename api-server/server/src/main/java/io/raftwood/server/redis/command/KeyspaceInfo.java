@@ -9,7 +9,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.port.SharedContext;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.Session;
@@ -36,7 +36,7 @@ public record KeyspaceInfo(
   /** Builds the reply from this node's own sections and {@code more}. */
   @FunctionalInterface
   public interface Sections {
-    Reply reply(Session session, List<Bytes> arguments, Map<String, String> more);
+    RespReply reply(Session session, List<Bytes> arguments, Map<String, String> more);
   }
 
   /** {@code info} without the keyspace section, for a transaction, which cannot wait. */
@@ -47,7 +47,7 @@ public record KeyspaceInfo(
   }
 
   @Override
-  public CompletableFuture<Reply> run(Session session, List<Bytes> arguments) {
+  public CompletableFuture<RespReply> run(Session session, List<Bytes> arguments) {
     boolean wanted =
         arguments.size() == 1
             || arguments.stream().map(Arguments::lower).anyMatch(WANTED_BY::contains);

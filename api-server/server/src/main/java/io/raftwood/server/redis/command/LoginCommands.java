@@ -9,8 +9,8 @@ import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.access.ConnectionUser;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
@@ -69,12 +69,12 @@ public final class LoginCommands {
         Subcommands.of("acl", false, LocalCommand.of("acl|whoami", 2, LoginCommands::whoAmI)));
   }
 
-  private static Reply whoAmI(Session session, List<Bytes> arguments) {
+  private static RespReply whoAmI(Session session, List<Bytes> arguments) {
     session.noteUser();
     return out -> out.bulk(session.userName());
   }
 
-  private static CompletableFuture<Reply> auth(Session session, List<Bytes> arguments) {
+  private static CompletableFuture<RespReply> auth(Session session, List<Bytes> arguments) {
     if (arguments.size() > 3) {
       throw LocalCommand.refused("syntax error");
     }
@@ -87,7 +87,7 @@ public final class LoginCommands {
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 
-  private static CompletableFuture<Reply> hello(Session session, List<Bytes> arguments) {
+  private static CompletableFuture<RespReply> hello(Session session, List<Bytes> arguments) {
     HelloArguments greeting = greeting(session, arguments);
     return greeting.login().isPresent()
         ? logIn(session, greeting.login().get(), done -> greet(session, greeting))
@@ -128,7 +128,7 @@ public final class LoginCommands {
     return (int) version;
   }
 
-  private static Reply greet(Session session, HelloArguments greeting) {
+  private static RespReply greet(Session session, HelloArguments greeting) {
     boolean sentinel = session.node().sentinel();
     if (!session.user().isAdmitted() && !sentinel) {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
@@ -166,8 +166,8 @@ public final class LoginCommands {
   }
 
   /** The user store completes on a thread of its own if a password has to be hashed. */
-  private static CompletableFuture<Reply> logIn(
-      Session session, Credentials login, Function<ConnectionUser, Reply> then) {
+  private static CompletableFuture<RespReply> logIn(
+      Session session, Credentials login, Function<ConnectionUser, RespReply> then) {
     ConnectionUser user = session.user();
     if (!user.isAsked()) {
       boolean known = login.user().equals(Session.DEFAULT_USER);

@@ -2,7 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.MonitorQueue;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -40,7 +40,7 @@ public final class Monitors {
         .within(LocalCommand.Within.REFUSED);
   }
 
-  private synchronized Reply start(Session session, Consumer<Session> close) {
+  private synchronized RespReply start(Session session, Consumer<Session> close) {
     if (!session.subscriptions().monitors()) {
       if (all.size() >= MONITORS_MAX) {
         throw LocalCommand.refused("a node has at most " + MONITORS_MAX + " monitors");

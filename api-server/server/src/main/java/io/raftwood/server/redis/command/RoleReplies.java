@@ -1,6 +1,6 @@
 package io.raftwood.server.redis.command;
 
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.PortMode.Replication;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -10,11 +10,11 @@ import java.util.List;
 final class RoleReplies {
   private RoleReplies() {}
 
-  static Reply role(Replication role) {
+  static RespReply role(Replication role) {
     return role.master().map(RoleReplies::replicaOf).orElseGet(() -> masterOf(role.replicas()));
   }
 
-  private static Reply replicaOf(InetSocketAddress master) {
+  private static RespReply replicaOf(InetSocketAddress master) {
     return out -> {
       out.array(5);
       out.bulk("slave");
@@ -25,7 +25,7 @@ final class RoleReplies {
     };
   }
 
-  private static Reply masterOf(List<InetSocketAddress> replicas) {
+  private static RespReply masterOf(List<InetSocketAddress> replicas) {
     return out -> {
       out.array(3);
       out.bulk("master");

@@ -3,8 +3,8 @@ package io.raftwood.server.redis.command;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.Topic;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.SentinelAnnouncements;
@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * next one.
  */
 public final class SentinelCommands {
-  private static final Reply NONE = out -> out.array(0);
+  private static final RespReply NONE = out -> out.array(0);
 
   /** Bounded, because the connection keeps the master's name. */
   private static final int NAME_BYTES_MAX = 256;
@@ -48,7 +48,7 @@ public final class SentinelCommands {
         LocalCommand.open("sentinel|slaves", 3, (session, arguments) -> NONE));
   }
 
-  private Reply address(Session session, List<Bytes> arguments) {
+  private RespReply address(Session session, List<Bytes> arguments) {
     if (arguments.get(2).length() > NAME_BYTES_MAX) {
       throw LocalCommand.refused("a master's name has at most " + NAME_BYTES_MAX + " bytes");
     }
@@ -64,7 +64,7 @@ public final class SentinelCommands {
     };
   }
 
-  private Reply masters(Session session, List<Bytes> arguments) {
+  private RespReply masters(Session session, List<Bytes> arguments) {
     if (!ready.getAsBoolean()) {
       return NONE;
     }
@@ -74,7 +74,7 @@ public final class SentinelCommands {
     };
   }
 
-  private Reply master(Session session, List<Bytes> arguments) {
+  private RespReply master(Session session, List<Bytes> arguments) {
     if (!ready.getAsBoolean()) {
       return out -> out.reply(RedisReply.Error.of("the node is not ready: ask the next Sentinel"));
     }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
 import io.raftwood.server.redis.session.NodeView;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** Connection and server commands, such as {@code PING}, {@code SELECT} and {@code ROLE}. */
 public final class ServerCommands {
-  private static final Reply OK = out -> out.reply(RedisReply.OK);
+  private static final RespReply OK = out -> out.reply(RedisReply.OK);
 
   private ServerCommands() {}
 
@@ -99,12 +99,12 @@ public final class ServerCommands {
   }
 
   /** Closes the connection without a reply. */
-  public static Reply end(Session session, List<Bytes> arguments) {
+  public static RespReply end(Session session, List<Bytes> arguments) {
     session.end();
     return out -> {};
   }
 
-  private static Reply ping(Session session, List<Bytes> arguments) {
+  private static RespReply ping(Session session, List<Bytes> arguments) {
     if (arguments.size() > 2) {
       throw LocalCommand.refused("wrong number of arguments for 'ping' command");
     }
@@ -118,12 +118,12 @@ public final class ServerCommands {
     return arguments.size() == 1 ? out -> out.status("PONG") : out -> out.bulk(arguments.get(1));
   }
 
-  private static Reply quit(Session session, List<Bytes> arguments) {
+  private static RespReply quit(Session session, List<Bytes> arguments) {
     session.end();
     return OK;
   }
 
-  private static Reply select(Session session, List<Bytes> arguments) {
+  private static RespReply select(Session session, List<Bytes> arguments) {
     int database = Arguments.database(arguments.get(1));
     Refusals.requireDatabase(session.user(), database);
     session.select(database);
@@ -134,7 +134,7 @@ public final class ServerCommands {
    * {@code WAIT}. An acknowledged write is on a majority of up to three voters: on one replica
    * besides the leader, unless the node is alone. So there is nothing to wait for or to promise.
    */
-  private static Reply replicas(NodeView node, List<Bytes> arguments) {
+  private static RespReply replicas(NodeView node, List<Bytes> arguments) {
     if (RedisNumbers.whole(arguments.get(1)).isEmpty()) {
       throw LocalCommand.refused("value is not an integer or out of range");
     }
@@ -150,7 +150,7 @@ public final class ServerCommands {
   }
 
   /** {@code WAITAOF}. That majority has also synced the write to disk. */
-  private static Reply synced(NodeView node, List<Bytes> arguments) {
+  private static RespReply synced(NodeView node, List<Bytes> arguments) {
     long local = Arguments.number(arguments.get(1));
     if (local < 0 || local > 1) {
       throw LocalCommand.refused("value is out of range, value must between 0 and 1");
@@ -158,7 +158,7 @@ public final class ServerCommands {
     if (RedisNumbers.whole(arguments.get(2)).orElse(-1) < 0) {
       throw LocalCommand.refused("value is out of range, must be positive");
     }
-    Reply replicas = replicas(node, arguments.subList(1, arguments.size()));
+    RespReply replicas = replicas(node, arguments.subList(1, arguments.size()));
     return out -> {
       out.array(2);
       out.number(1);
@@ -166,7 +166,7 @@ public final class ServerCommands {
     };
   }
 
-  private static Reply time(Session session, List<Bytes> arguments) {
+  private static RespReply time(Session session, List<Bytes> arguments) {
     Instant now = Instant.now();
     return out -> {
       out.array(2);

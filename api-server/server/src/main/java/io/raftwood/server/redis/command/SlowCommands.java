@@ -5,8 +5,8 @@ import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.SlowLog;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
@@ -114,7 +114,7 @@ public final class SlowCommands {
             LocalCommand.admin("latency|reset", -2, this::resetLatest)));
   }
 
-  private synchronized Reply get(Session session, List<Bytes> arguments) {
+  private synchronized RespReply get(Session session, List<Bytes> arguments) {
     if (arguments.size() > 3) {
       throw LocalCommand.refused(
           "unknown subcommand or wrong number of arguments for '%s'. Try SLOWLOG HELP."
@@ -132,19 +132,19 @@ public final class SlowCommands {
     };
   }
 
-  private synchronized Reply length(Session session, List<Bytes> arguments) {
+  private synchronized RespReply length(Session session, List<Bytes> arguments) {
     int length = newestFirst.size();
     return out -> out.number(length);
   }
 
-  private synchronized Reply reset(Session session, List<Bytes> arguments) {
+  private synchronized RespReply reset(Session session, List<Bytes> arguments) {
     if (!session.isScratch()) {
       newestFirst.clear();
     }
     return out -> out.reply(RedisReply.OK);
   }
 
-  private synchronized Reply latest(Session session, List<Bytes> arguments) {
+  private synchronized RespReply latest(Session session, List<Bytes> arguments) {
     List<Latest> events = latest.stream().toList();
     return out -> {
       out.array(events.size());
@@ -152,7 +152,7 @@ public final class SlowCommands {
     };
   }
 
-  private synchronized Reply resetLatest(Session session, List<Bytes> arguments) {
+  private synchronized RespReply resetLatest(Session session, List<Bytes> arguments) {
     boolean named =
         arguments.size() == 2 || arguments.stream().map(Arguments::lower).anyMatch(EVENT::equals);
     int events = named && latest.isPresent() ? 1 : 0;

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Session;
 import io.raftwood.server.redis.session.UnknownCommand;
@@ -38,7 +38,7 @@ public final class Subcommands implements LocalCommand.Body {
   }
 
   @Override
-  public CompletableFuture<Reply> run(Session session, List<Bytes> arguments) {
+  public CompletableFuture<RespReply> run(Session session, List<Bytes> arguments) {
     LocalCommand found = all.get(name + "|" + Arguments.lower(arguments.get(1)));
     if (found == null) {
       throw LocalCommand.refused(

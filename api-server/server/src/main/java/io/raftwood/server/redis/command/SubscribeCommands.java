@@ -8,8 +8,8 @@ import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
 import io.raftwood.redis.pubsub.Topic;
 import io.raftwood.redis.pubsub.Topic.Kind;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
 import io.raftwood.server.redis.session.NodeView;
@@ -134,7 +134,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     }
   }
 
-  private CompletableFuture<Reply> add(Kind kind, Session session, List<Bytes> arguments) {
+  private CompletableFuture<RespReply> add(Kind kind, Session session, List<Bytes> arguments) {
     List<Topic> topics = topics(kind, namesMax(session), arguments);
     Optional<Topic> ordinary =
         topics.stream().filter(topic -> !SentinelAnnouncements.isOfSentinel(topic)).findFirst();
@@ -149,7 +149,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
         || topics.contains(SentinelAnnouncements.RECONFIGURE)) {
       own.sentinel().hear(view.heard().get());
     }
-    Reply confirmations = added(kind, topics, own);
+    RespReply confirmations = added(kind, topics, own);
     if (shared.isEmpty()) {
       return CompletableFuture.completedFuture(confirmations);
     }
@@ -162,7 +162,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
         .thenApply(done -> confirmations);
   }
 
-  private static Reply added(Kind kind, List<Topic> topics, Subscriptions own) {
+  private static RespReply added(Kind kind, List<Topic> topics, Subscriptions own) {
     return out -> {
       for (Topic topic : topics) {
         own.add(topic);
@@ -197,7 +197,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     }
   }
 
-  private CompletableFuture<Reply> remove(Kind kind, Session session, List<Bytes> arguments) {
+  private CompletableFuture<RespReply> remove(Kind kind, Session session, List<Bytes> arguments) {
     Subscriptions own = session.subscriptions();
     List<Topic> topics = orAll(kind, topics(kind, namesMax(session), arguments), own);
     return leave(own, topics).thenApply(done -> removed(kind, topics, own));
@@ -209,7 +209,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
         : named;
   }
 
-  private static Reply removed(Kind kind, List<Topic> topics, Subscriptions own) {
+  private static RespReply removed(Kind kind, List<Topic> topics, Subscriptions own) {
     return out -> {
       if (topics.isEmpty()) {
         confirm(unsubscribe(kind), kind, ReplyWriter::nil, own, out);
@@ -221,8 +221,8 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
     };
   }
 
-  private CompletableFuture<Reply> reset(Session session, List<Bytes> arguments) {
-    Reply reply =
+  private CompletableFuture<RespReply> reset(Session session, List<Bytes> arguments) {
+    RespReply reply =
         out -> {
           session.reset();
           out.use(session.protocol());
@@ -248,7 +248,7 @@ public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience)
   }
 
   private static void confirm(
-      String command, Kind kind, Reply name, Subscriptions own, ReplyWriter out) {
+      String command, Kind kind, RespReply name, Subscriptions own, ReplyWriter out) {
     out.push(3);
     out.bulk(command);
     name.writeTo(out);

@@ -8,7 +8,7 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.AuditLog;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.ReplyMode;
@@ -66,12 +66,12 @@ public final class SyncCommands {
   }
 
   /** After any other error a replica would send {@code SYNC}, and again after each file. */
-  private static Reply refuseReplica(Session session, List<Bytes> arguments) {
+  private static RespReply refuseReplica(Session session, List<Bytes> arguments) {
     throw LocalCommand.refused(
         "NOMASTERLINK", "Redis cannot be a replica of Raftwood: use redis-cli --rdb");
   }
 
-  private static Reply configure(Session session, List<Bytes> arguments) {
+  private static RespReply configure(Session session, List<Bytes> arguments) {
     if (arguments.size() % 2 == 0) {
       throw LocalCommand.refused("syntax error");
     }
@@ -84,7 +84,7 @@ public final class SyncCommands {
     return out -> out.reply(RedisReply.OK);
   }
 
-  private CompletableFuture<Reply> sync(Session session, List<Bytes> arguments) {
+  private CompletableFuture<RespReply> sync(Session session, List<Bytes> arguments) {
     if (!session.user().may(Role.ADMIN)) {
       throw Refusals.forbidden(session.user(), "sync");
     }
@@ -101,7 +101,7 @@ public final class SyncCommands {
     SyncReply reply =
         new SyncReply(
             session, () -> isConnected.test(session), AuditedCommand.sync(audit, session));
-    CompletableFuture<Reply> first = reply.nextPart();
+    CompletableFuture<RespReply> first = reply.nextPart();
     Daemons.start("redis-sync", () -> write(reply));
     return first;
   }

@@ -3,7 +3,7 @@ package io.raftwood.server.redis.command;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.Deadline;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.PartialReply;
 import io.raftwood.server.redis.session.Session;
@@ -31,7 +31,7 @@ public final class SyncReply {
   private final Session session;
   private final BooleanSupplier isConnected;
   private final Consumer<Boolean> audit;
-  private final BlockingQueue<CompletableFuture<Reply>> demands = new LinkedBlockingQueue<>();
+  private final BlockingQueue<CompletableFuture<RespReply>> demands = new LinkedBlockingQueue<>();
   private final ByteArrayOutputStream part = new ByteArrayOutputStream();
   private Deadline nextKeepAlive = Deadline.after(KEEP_ALIVE);
   private Runnable whileWaiting = () -> {};
@@ -45,11 +45,11 @@ public final class SyncReply {
   }
 
   /** Runs on the I/O thread. An error in the middle would be taken for a part of the file. */
-  CompletableFuture<Reply> nextPart() {
+  CompletableFuture<RespReply> nextPart() {
     if (!session.user().may(Role.ADMIN)) {
       return CompletableFuture.completedFuture(out -> session.end());
     }
-    CompletableFuture<Reply> demand = new CompletableFuture<>();
+    CompletableFuture<RespReply> demand = new CompletableFuture<>();
     demands.add(demand);
     return demand;
   }
@@ -113,11 +113,11 @@ public final class SyncReply {
         });
   }
 
-  private boolean send(Reply reply) {
+  private boolean send(RespReply reply) {
     try {
       while (!demands.isEmpty() || isConnected.getAsBoolean()) {
         whileWaiting.run();
-        CompletableFuture<Reply> demand = demands.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        CompletableFuture<RespReply> demand = demands.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         if (demand != null) {
           return demand.complete(reply);
         }

@@ -6,7 +6,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.tracking.Invalidator;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.ClientTracking;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -30,7 +30,7 @@ import java.util.function.LongFunction;
  */
 public record TrackingCommands(
     Invalidator node, LongFunction<Optional<Session>> sessions, Duration timeout) {
-  private static final Reply OK = out -> out.reply(RedisReply.OK);
+  private static final RespReply OK = out -> out.reply(RedisReply.OK);
 
   /** The subcommands of {@code CLIENT}. */
   public List<LocalCommand> all() {
@@ -64,7 +64,7 @@ public record TrackingCommands(
     return call;
   }
 
-  private CompletableFuture<Reply> tracking(Session session, List<Bytes> arguments) {
+  private CompletableFuture<RespReply> tracking(Session session, List<Bytes> arguments) {
     switch (Arguments.lower(arguments.get(2))) {
       case "on" -> {
         return turnOn(session, TrackingOptions.parse(arguments.subList(3, arguments.size())));
@@ -77,7 +77,7 @@ public record TrackingCommands(
     }
   }
 
-  private CompletableFuture<Reply> turnOn(Session session, TrackingOptions options) {
+  private CompletableFuture<RespReply> turnOn(Session session, TrackingOptions options) {
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "client|tracking");
     }
@@ -109,7 +109,7 @@ public record TrackingCommands(
                             + " at this node"));
   }
 
-  private static Reply caching(Session session, List<Bytes> arguments) {
+  private static RespReply caching(Session session, List<Bytes> arguments) {
     Mode needed =
         switch (Arguments.lower(arguments.get(2))) {
           case "yes" -> Mode.OPTIN;
@@ -127,7 +127,7 @@ public record TrackingCommands(
     return session.tracking().options().filter(options -> options.mode() == mode).isPresent();
   }
 
-  private static Reply info(ClientTracking tracking) {
+  private static RespReply info(ClientTracking tracking) {
     List<String> flags = tracking.options().map(on -> flags(tracking, on)).orElse(List.of("off"));
     List<Bytes> prefixes = tracking.options().map(TrackingOptions::prefixes).orElse(List.of());
     return out -> {

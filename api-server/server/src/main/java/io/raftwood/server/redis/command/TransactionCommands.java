@@ -12,11 +12,11 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
-import io.raftwood.server.redis.session.OpenTransaction;
+import io.raftwood.server.redis.session.MultiState;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Refusals;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** {@code MULTI EXEC DISCARD WATCH UNWATCH}. */
 public final class TransactionCommands {
-  private static final Reply OK = out -> out.reply(RedisReply.OK);
+  private static final RespReply OK = out -> out.reply(RedisReply.OK);
 
   /** The limit on a transaction's replies to commands about the connection or the node. */
   private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
@@ -56,7 +56,7 @@ public final class TransactionCommands {
         LocalCommand.of("unwatch", 1, TransactionCommands::unwatch));
   }
 
-  private static Reply begin(Session session, List<Bytes> arguments) {
+  private static RespReply begin(Session session, List<Bytes> arguments) {
     if (session.transaction().isOpen()) {
       throw LocalCommand.refused("MULTI calls can not be nested");
     }
@@ -64,12 +64,12 @@ public final class TransactionCommands {
     return OK;
   }
 
-  private static Reply discard(Session session, List<Bytes> arguments) {
+  private static RespReply discard(Session session, List<Bytes> arguments) {
     end(session, "DISCARD");
     return OK;
   }
 
-  private static OpenTransaction.Ended end(Session session, String command) {
+  private static MultiState.Ended end(Session session, String command) {
     if (!session.transaction().isOpen()) {
       throw LocalCommand.refused(command + " without MULTI");
     }
@@ -77,13 +77,13 @@ public final class TransactionCommands {
   }
 
   /** Queued in a transaction, {@code UNWATCH} runs after its end, and has nothing to do. */
-  private static Reply unwatch(Session session, List<Bytes> arguments) {
+  private static RespReply unwatch(Session session, List<Bytes> arguments) {
     session.transaction().end();
     return OK;
   }
 
-  private CompletableFuture<Reply> watch(Session session, List<Bytes> arguments) {
-    OpenTransaction transaction = session.transaction();
+  private CompletableFuture<RespReply> watch(Session session, List<Bytes> arguments) {
+    MultiState transaction = session.transaction();
     if (transaction.isOpen()) {
       throw LocalCommand.refused("WATCH inside MULTI is not allowed");
     }
@@ -102,11 +102,11 @@ public final class TransactionCommands {
     }
     return caller
         .ask(session, RedisTransaction.revisions(keys))
-        .thenApply(TransactionCommands::requireSuccess).thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
+        .thenApply(TransactionCommands::requireSuccess)
+        .thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
   }
 
-  private static RedisReply watch(
-      OpenTransaction transaction, List<Watched> keys, RedisReply found) {
+  private static RedisReply watch(MultiState transaction, List<Watched> keys, RedisReply found) {
     Iterator<RedisReply> revisions = ((RedisReply.Array) found).replies().iterator();
     for (Watched key : keys) {
       long revision = ((RedisReply.Number) revisions.next()).number();
@@ -119,8 +119,8 @@ public final class TransactionCommands {
     return RedisReply.OK;
   }
 
-  private CompletableFuture<Reply> execute(Session session, List<Bytes> arguments) {
-    OpenTransaction.Ended ended = end(session, "EXEC");
+  private CompletableFuture<RespReply> execute(Session session, List<Bytes> arguments) {
+    MultiState.Ended ended = end(session, "EXEC");
     if (ended.refused()) {
       throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
     }
@@ -134,16 +134,16 @@ public final class TransactionCommands {
     // The user may have lost a role since the requests were queued.
     ofData.forEach(call -> requireData(session, call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
-      return CompletableFuture.completedFuture(replyToExec(statistics, session, calls, new RedisReply.Array(List.of())));
+      return CompletableFuture.completedFuture(
+          replyToExec(statistics, session, calls, new RedisReply.Array(List.of())));
     }
     List<RedisCommand> data = ofData.stream().map(ParsedRequest::inTransaction).toList();
     return caller
         .ask(session, new RedisTransaction(ended.watched(), data))
-        .thenApply(
-            done -> replyToExec(statistics, session, calls, done));
-}
+        .thenApply(done -> replyToExec(statistics, session, calls, done));
+  }
 
-private void requireData(Session session, ParsedRequest call) {
+  private void requireData(Session session, ParsedRequest call) {
     try {
       Refusals.requireData(session.user(), call);
     } catch (RedisSyntaxException e) {
@@ -153,7 +153,7 @@ private void requireData(Session session, ParsedRequest call) {
   }
 
   /** The user may have lost a database since it was watched, or its {@code SELECT} was queued. */
-  private static void requireDatabases(Session session, OpenTransaction.Ended ended) {
+  private static void requireDatabases(Session session, MultiState.Ended ended) {
     Stream.concat(
             ended.watched().keySet().stream().map(Watched::database),
             ended.calls().stream().flatMap(call -> call.selects().stream()))
@@ -181,7 +181,7 @@ private void requireData(Session session, ParsedRequest call) {
   /** Decides a {@code SELECT} once, so that its reply stays true if the user loses the database. */
   private static LocalCommand decideSelect(Session scratch, ParsedRequest call) {
     try {
-      Reply reply = call.own().orElseThrow().run(scratch, call.request().arguments()).join();
+      RespReply reply = call.own().orElseThrow().run(scratch, call.request().arguments()).join();
       int database = scratch.database();
       return LocalCommand.of(
           call.name(),
@@ -245,17 +245,19 @@ private void requireData(Session session, ParsedRequest call) {
   }
 
   /**
-   * The reply to {@code EXEC}, from the store's reply to the data commands among {@code calls}. Connection commands are executed only here, on the connection's thread: they do not touch data.
+   * The reply to {@code EXEC}, from the store's reply to the data commands among {@code calls}.
+   * Connection commands are executed only here, on the connection's thread: they do not touch data.
    *
    * @throws RedisSyntaxException when the store has refused the transaction
    */
-  public static Reply replyToExec(Statistics statistics, Session session, List<ParsedRequest> calls, RedisReply done) {
+  public static RespReply replyToExec(
+      Statistics statistics, Session session, List<ParsedRequest> calls, RedisReply done) {
     if (!(requireSuccess(done) instanceof RedisReply.Array ofData)) {
       return out -> out.reply(done);
     }
     return out -> {
       Iterator<RedisReply> next = ofData.replies().iterator();
-out.array(calls.size());
+      out.array(calls.size());
       for (ParsedRequest call : calls) {
         if (call.own().isPresent()) {
           replyOwn(session, call, out);

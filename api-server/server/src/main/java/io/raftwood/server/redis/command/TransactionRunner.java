@@ -1,7 +1,6 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.ConnectionStore;
 import io.raftwood.redis.store.CrossingCounter;
@@ -15,9 +14,10 @@ import java.util.concurrent.CompletableFuture;
 public record TransactionRunner(
     ConnectionStore store, CrossingCounter crossings, SharedContext shared) {
   /**
-   * The store's reply. It completes like the future of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
+   * The store's reply. It completes like the future of {@link
+   * io.raftwood.server.redis.session.LocalCommand.Body#run}.
    */
-CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
+  CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     session.node().count(crossings, "multi", calls);
     return AuditedCommand.run(
             shared.audit(),
@@ -26,11 +26,10 @@ CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
             calls,
             session.node().adapt(shared.options(session.executor(), Optional.empty())),
             options -> session.tracking().store(store).execute(calls, options))
-        .thenApply(
-            done -> calls.writes() ? done.value() : admitted(session, done.value()));
-}
+        .thenApply(done -> calls.writes() ? done.value() : admitted(session, done.value()));
+  }
 
-/** The copies of the calls are garbage by now, and must not count against their own reply. */
+  /** The copies of the calls are garbage by now, and must not count against their own reply. */
   private RedisReply admitted(Session session, RedisReply reply) {
     session.memory().work().release();
     return OutputBufferAccount.admitted(reply, shared.replies());

@@ -222,9 +222,9 @@ final class DataRequests {
     List<CompletableFuture<Replicated<RedisReply>>> replies = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
       bundle.orderNext(Wakeups.kindOf(call.data().orElseThrow()));
-      bundle.orderNextQuery(() -> Neighbours.keysThatShowChanges(call));
+      bundle.orderNextQuery(() -> BundleRules.keysThatShowChanges(call));
       CompletableFuture<Replicated<RedisReply>> reply = execute(call, options);
-      boolean leftOut = Neighbours.isLeftOut(reply);
+      boolean leftOut = BundleRules.isLeftOut(reply);
       // A request that is left out begins the next bundle. If it began this one, it runs alone.
       if (!leftOut || replies.isEmpty()) {
         count(call);
@@ -270,7 +270,7 @@ final class DataRequests {
       List<ParsedRequest> calls, List<CompletableFuture<Replicated<RedisReply>>> replies) {
     for (int i = 0; i < calls.size(); i++) {
       ParsedRequest call = calls.get(i);
-      if (i >= replies.size() || Neighbours.areToBlame(call.writes(), replies.get(i))) {
+      if (i >= replies.size() || BundleRules.areToBlame(call.writes(), replies.get(i))) {
         List<ParsedRequest> behind = List.copyOf(calls.subList(i + 1, calls.size()));
         List<CompletableFuture<Replicated<RedisReply>>> kept =
             call.writes() ? List.copyOf(replies.subList(i + 1, calls.size())) : List.of();

@@ -1,6 +1,5 @@
 package io.raftwood.server.redis.connection;
 
-import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -9,15 +8,13 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +127,7 @@ final class PipelinedTransactions {
       // Of no common kind, so that none overtakes another in a second group.
       bundle.orderNext(Optional.of(number));
       CompletableFuture<Replicated<RedisReply>> reply = data.execute("exec", transaction, options);
-      if (Neighbours.isLeftOut(reply)) {
+      if (BundleRules.isLeftOut(reply)) {
         break;
       }
       sent.put(number, new Sent(transaction, reply));
@@ -145,7 +142,7 @@ final class PipelinedTransactions {
     result.await(
         all,
         () -> {
-          sent.values().removeIf(one -> Neighbours.areToBlame(true, one.reply()));
+          sent.values().removeIf(one -> BundleRules.areToBlame(true, one.reply()));
           finished.putAll(sent);
           if (!reply(first)) {
             waiting.putBack(first);
@@ -172,16 +169,19 @@ final class PipelinedTransactions {
   private void reply(ParsedRequest multi, Sent sent) {
     sender.send(multi, RedisReply.OK);
     List<ParsedRequest> calls = new ArrayList<>();
-for (int i = 0; i < sent.transaction().calls().size(); i++) {
+    for (int i = 0; i < sent.transaction().calls().size(); i++) {
       ParsedRequest call = waiting.take();
       calls.add(call);
-sender.queued(call);
+      sender.queued(call);
       session.memory().release(call.request().granted());
     }
     session.node().count(context.backend().crossings(), "multi", sent.transaction());
     sender.sendLocal(
         List.of(waiting.take()),
-        sent.reply().thenApply(done -> TransactionCommands.replyToExec(context.metrics().statistics(), session, calls, done.value())));
+        sent.reply()
+            .thenApply(
+                done ->
+                    TransactionCommands.replyToExec(
+                        context.metrics().statistics(), session, calls, done.value())));
   }
-
 }

@@ -8,8 +8,8 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.redis.command.SubscribeCommands;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
@@ -38,7 +38,7 @@ record ReplySender(
   /**
    * Ends {@code calls}, which were run as one local command: each gets a failure, if there is one.
    */
-  void sendLocal(List<ParsedRequest> calls, CompletableFuture<Reply> reply) {
+  void sendLocal(List<ParsedRequest> calls, CompletableFuture<RespReply> reply) {
     Optional<Throwable> failure = failure(reply);
     if (failure.isPresent() && failure.get() instanceof RedisSyntaxException refused) {
       calls.forEach(call -> send(call, refused.reply()));

@@ -6,12 +6,11 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.command.SubscribeCommands;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.ClientTracking;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.OutputBufferAccount;
@@ -75,9 +74,11 @@ public final class RequestQueue {
   }
 
   public void add(Request request, long nanos) {
-    
+
     ParsedRequest call =
-        session.node().sentinel() ? local(request, nanos) : ParsedRequest.of(request, context.commands(), nanos, session.database());
+        session.node().sentinel()
+            ? local(request, nanos)
+            : ParsedRequest.of(request, context.commands(), nanos, session.database());
     waiting.add(isHidden(call) ? local(request, nanos) : call);
   }
 
@@ -86,10 +87,11 @@ public final class RequestQueue {
   }
 
   private boolean isHidden(ParsedRequest call) {
-    return !context.backend().json().getAsBoolean() && CommandTable.has(call.name(), CommandFlag.JSON);
+    return !context.backend().json().getAsBoolean()
+        && CommandTable.has(call.name(), CommandFlag.JSON);
   }
 
-/** Queues a protocol error: {@code error} is the connection's last reply. */
+  /** Queues a protocol error: {@code error} is the connection's last reply. */
   public void addEnd(String error, long nanos) {
     LocalCommand end =
         LocalCommand.open(
@@ -306,11 +308,11 @@ public final class RequestQueue {
     if (!call.name().equals("watch")) {
       OutputBufferAccount.requireCapacity(call.request().bytes(), context.shared().replies());
     }
-    CompletableFuture<Reply> reply = command.run(session, call.request().arguments());
+    CompletableFuture<RespReply> reply = command.run(session, call.request().arguments());
     result.await(reply, () -> replyOwn(call, reply));
   }
 
-  private void replyOwn(ParsedRequest call, CompletableFuture<Reply> reply) {
+  private void replyOwn(ParsedRequest call, CompletableFuture<RespReply> reply) {
     if (!reply.isCompletedExceptionally() && reply.join() instanceof PartialReply part) {
       part.writeTo(out);
       waiting.putBack(call.with(part.rest()));

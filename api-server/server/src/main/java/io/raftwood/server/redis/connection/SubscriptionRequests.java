@@ -5,7 +5,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.connection.SubscriptionFence.Client;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.OutputBufferAccount;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
@@ -68,7 +68,7 @@ final class SubscriptionRequests {
   void run(ParsedRequest first) {
     long number = waiting.taken();
     List<ParsedRequest> calls = new ArrayList<>(List.of(first));
-    CompletableFuture<Reply> reply = startBatch(calls).orElseGet(() -> start(calls));
+    CompletableFuture<RespReply> reply = startBatch(calls).orElseGet(() -> start(calls));
     inFlight = OptionalLong.of(number);
     batches++;
     if (session.user().may(Role.READ)) {
@@ -84,7 +84,7 @@ final class SubscriptionRequests {
   }
 
   /** Starts the one request in {@code calls} together with its followers, and adds those. */
-  private Optional<CompletableFuture<Reply>> startBatch(List<ParsedRequest> calls) {
+  private Optional<CompletableFuture<RespReply>> startBatch(List<ParsedRequest> calls) {
     ParsedRequest first = calls.get(0);
     if (waiting.taken() <= aloneUpTo || !SubscribeCommands.isMergeable(first)) {
       return Optional.empty();
@@ -93,7 +93,7 @@ final class SubscriptionRequests {
         waiting.peekWhile(
             first, next -> next.name().equals(first.name()) && SubscribeCommands.isMergeable(next));
     try {
-      CompletableFuture<Reply> reply = start(batch);
+      CompletableFuture<RespReply> reply = start(batch);
       while (calls.size() < batch.size()) {
         calls.add(waiting.take());
       }
@@ -106,7 +106,7 @@ final class SubscriptionRequests {
   }
 
   /** Each name gets its own confirmation, so one command with all names has the same replies. */
-  private CompletableFuture<Reply> start(List<ParsedRequest> calls) {
+  private CompletableFuture<RespReply> start(List<ParsedRequest> calls) {
     List<Bytes> arguments = new ArrayList<>(calls.get(0).request().arguments());
     calls.stream()
         .skip(1)

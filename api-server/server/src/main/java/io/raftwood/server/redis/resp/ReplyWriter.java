@@ -39,13 +39,13 @@ public final class ReplyWriter {
   }
 
   /** Encodes {@code reply}, which must never change, once for all clients. */
-  public static Reply constant(Reply reply) {
+  public static RespReply constant(RespReply reply) {
     byte[] first = encoded(reply, FIRST_VERSION);
     byte[] newest = encoded(reply, NEWEST_VERSION);
     return out -> out.bytes.put(out.version < NEWEST_VERSION ? first : newest);
   }
 
-  private static byte[] encoded(Reply reply, int version) {
+  private static byte[] encoded(RespReply reply, int version) {
     ReplyWriter out = new ReplyWriter();
     out.use(version);
     reply.writeTo(out);

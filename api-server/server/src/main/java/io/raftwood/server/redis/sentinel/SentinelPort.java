@@ -11,8 +11,8 @@ import io.raftwood.server.redis.command.LoginCommands;
 import io.raftwood.server.redis.command.ServerCommands;
 import io.raftwood.server.redis.command.Subcommands;
 import io.raftwood.server.redis.command.SubscribeCommands;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.sentinel.Topology.Instance;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.Session;
@@ -43,7 +43,7 @@ public record SentinelPort(MasterElection election, String name) {
 
   /** A command of a node that knows the master. */
   private interface Body {
-    Reply run(Topology topology, List<Bytes> arguments);
+    RespReply run(Topology topology, List<Bytes> arguments);
   }
 
   /** All commands of the port. */
@@ -114,7 +114,7 @@ public record SentinelPort(MasterElection election, String name) {
                 .orElseGet(() -> ServerCommands.end(session, arguments)));
   }
 
-  private LocalCommand ofMaster(String subcommand, Function<Topology, Reply> reply) {
+  private LocalCommand ofMaster(String subcommand, Function<Topology, RespReply> reply) {
     return command(
         "sentinel|" + subcommand,
         3,
@@ -126,7 +126,7 @@ public record SentinelPort(MasterElection election, String name) {
         });
   }
 
-  private Reply address(Topology now, List<Bytes> arguments) {
+  private RespReply address(Topology now, List<Bytes> arguments) {
     if (!arguments.get(2).equals(Bytes.utf8(name))) {
       return ReplyWriter::noArray;
     }
@@ -137,12 +137,12 @@ public record SentinelPort(MasterElection election, String name) {
     };
   }
 
-  private static Reply quorum(Topology now) {
+  private static RespReply quorum(Topology now) {
     long usable = 1 + now.sentinels().stream().filter(other -> !other.down()).count();
     return out -> out.status("OK " + usable + " usable Sentinels. This node hears a majority");
   }
 
-  private Reply list(Topology now, List<Instance> instances) {
+  private RespReply list(Topology now, List<Instance> instances) {
     return out -> {
       out.array(instances.size());
       instances.forEach(instance -> write(now, instance, out));

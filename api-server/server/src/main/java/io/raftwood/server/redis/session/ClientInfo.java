@@ -64,7 +64,7 @@ public final class ClientInfo {
   /** The connection's line. Libraries require the fields of Redis' buffers, which are 0 here. */
   public String line() {
     Subscriptions subscriptions = session.subscriptions();
-    OpenTransaction transaction = session.transaction();
+    MultiState transaction = session.transaction();
     long input = inputBytes.getAsLong();
     long output = outputBytes.getAsLong();
     return String.join(

@@ -7,8 +7,8 @@ import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.redis.tracking.TrackedStore;
 import io.raftwood.redis.tracking.Tracker;
 import io.raftwood.redis.tracking.TrackingTable;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.RespReply;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Queue;
@@ -254,7 +254,7 @@ public final class ClientTracking {
   }
 
   /** In RESP2, only a subscriber can tell a message from a reply. */
-  private void push(ReplyWriter out, Reply keys) {
+  private void push(ReplyWriter out, RespReply keys) {
     if (speaksResp3()) {
       out.push(2);
       out.bulk("invalidate");

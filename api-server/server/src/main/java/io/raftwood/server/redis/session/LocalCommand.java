@@ -5,7 +5,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.syntax.CommandSignature;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,14 +42,14 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
      * @param arguments the command's name first; their number is right
      * @throws RedisSyntaxException when they are invalid
      */
-    CompletableFuture<Reply> run(Session session, List<Bytes> arguments);
+    CompletableFuture<RespReply> run(Session session, List<Bytes> arguments);
   }
 
   /** The implementation of a command that completes synchronously. */
   @FunctionalInterface
   public interface DirectBody {
     /** Like {@link Body#run}, but returns the reply itself. */
-    Reply run(Session session, List<Bytes> arguments);
+    RespReply run(Session session, List<Bytes> arguments);
   }
 
   /** A command that requires authentication. */
@@ -93,7 +93,7 @@ public record LocalCommand(CommandSignature form, boolean open, Within within, B
   }
 
   /** Checks the number of {@code arguments}, and executes the command. */
-  public CompletableFuture<Reply> run(Session session, List<Bytes> arguments) {
+  public CompletableFuture<RespReply> run(Session session, List<Bytes> arguments) {
     if (!takes(arguments)) {
       throw new RedisSyntaxException(wrongNumber());
     }

@@ -23,7 +23,7 @@ public final class Session {
   private final LocalEndpoint node;
   private final ConnectionUser user;
   private final ConnectionMemory memory;
-  private final OpenTransaction transaction;
+  private final MultiState transaction;
   private final Executor executor;
   private final Subscriptions subscriptions = new Subscriptions(this);
   private final ClientInfo info = new ClientInfo(this);
@@ -48,7 +48,7 @@ public final class Session {
     this.node = node;
     this.user = user;
     this.memory = memory;
-    this.transaction = new OpenTransaction(memory);
+    this.transaction = new MultiState(memory);
     this.executor = executor;
   }
 
@@ -131,7 +131,7 @@ public final class Session {
     return protocol;
   }
 
-  public OpenTransaction transaction() {
+  public MultiState transaction() {
     return transaction;
   }
 

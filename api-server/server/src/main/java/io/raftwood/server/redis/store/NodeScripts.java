@@ -9,7 +9,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.LockScript;
-import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class NodeScripts {
   private final Map<String, Bytes> texts = new ConcurrentHashMap<>();
 
   /** {@code SCRIPT LOAD} of a user who may not write. */
-  public Reply loadWithoutStoring(Session session, List<Bytes> arguments) {
+  public RespReply loadWithoutStoring(Session session, List<Bytes> arguments) {
     String sha =
         load(arguments.get(2)).orElseThrow(() -> Refusals.forbidden(session.user(), "script"));
     return out -> out.bulk(sha);

@@ -1,13 +1,12 @@
 package io.raftwood.server.redis.store;
 
-import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
-import io.raftwood.raft.failure.SlotsMovedException;
+import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
@@ -93,7 +92,7 @@ record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
   private CompletableFuture<Replicated<RedisReply>> executeApart(
       RedisCommand command, RequestOptions options) {
     if (options.bundle().isPresent()) {
-      
+
       return CompletableFuture.failedFuture(new SendAloneException());
     }
     Reservation held = new Reservation(memory);

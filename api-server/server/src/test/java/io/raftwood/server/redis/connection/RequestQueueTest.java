@@ -21,9 +21,9 @@ import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.FakeRedisStore;
 import io.raftwood.server.redis.TestBackend;
 import io.raftwood.server.redis.command.RedisMetrics;
-import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.ConnectionMemory;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
@@ -95,7 +95,7 @@ class RequestQueueTest {
   @Test
   void aReplyThatCannotBeWrittenEndsTheConnection() throws IOException {
     try (TestServer http = new TestServer(TestServer.settings())) {
-      CompletableFuture<Reply> late = new CompletableFuture<>();
+      CompletableFuture<RespReply> late = new CompletableFuture<>();
       LocalCommand command =
           new LocalCommand(LocalCommand.form("late", 1), true, (any, arguments) -> late);
       RedisContext context = context(http, new TestBackend(store), Map.of("late", command));

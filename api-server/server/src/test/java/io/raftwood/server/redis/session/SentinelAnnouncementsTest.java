@@ -1,16 +1,16 @@
 package io.raftwood.server.redis.session;
 
-import io.raftwood.server.client.settings.AccessSettings;
-import io.raftwood.cluster.user.Role;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
+import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -146,16 +146,16 @@ class DispatcherTest {
         CommandTable.parse(
                 List.of(Bytes.utf8("restore"), Bytes.utf8("lock"), Bytes.utf8("0"), payload))
             .orElseThrow();
-    String release = "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
-String sha = scripts.load(Bytes.utf8(release)).orElseThrow();
-RedisCommand script =
+    String release =
+        "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
+    String sha = scripts.load(Bytes.utf8(release)).orElseThrow();
+    RedisCommand script =
         CommandTable.parse(Stream.of("evalsha", sha, "1", "lock", "v").map(Bytes::utf8).toList())
             .orElseThrow();
     RedisCommand both = new RedisTransaction(Map.of(), List.of(restore, script));
 
     assertThat(dispatcher(new TestBackend(redis)).execute(both, OPTIONS).join().value())
-        .isEqualTo(
-            new RedisReply.Array(List.of(RedisReply.OK, new RedisReply.Number(1))));
+        .isEqualTo(new RedisReply.Array(List.of(RedisReply.OK, new RedisReply.Number(1))));
   }
 
   @Test

@@ -160,7 +160,7 @@ class ScriptRequestsTest {
     }
   }
 
-private RespClient connect(String user) throws IOException {
+  private RespClient connect(String user) throws IOException {
     RespClient client = server.connect();
     assertThat(client.ask("AUTH", user, "p")).isEqualTo("+OK\r\n");
     return client;

@@ -19,7 +19,7 @@ import java.util.Optional;
  * A connection's transaction: the requests queued since {@code MULTI}, and the watched keys.
  * Confined to the connection's I/O thread.
  */
-public final class OpenTransaction {
+public final class MultiState {
   /** The heap overhead of a request or key. */
   private static final int OVERHEAD_BYTES = 200;
 
@@ -46,7 +46,7 @@ public final class OpenTransaction {
 
   private long granted;
 
-  OpenTransaction(ConnectionMemory memory) {
+  MultiState(ConnectionMemory memory) {
     this.memory = memory;
   }
 

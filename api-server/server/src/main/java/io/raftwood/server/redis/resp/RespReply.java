@@ -2,6 +2,6 @@ package io.raftwood.server.redis.resp;
 
 /** A reply to a Redis client. */
 @FunctionalInterface
-public interface Reply {
+public interface RespReply {
   void writeTo(ReplyWriter out);
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Wakes calls so that they send their takes in order. They may be on different threads, so each is
  * woken once the last has sent its take. Confined to {@link WaitTasks}.
  */
-final class TakeOrder {
+final class OrderedWakeups {
   /** The woken calls that have not sent their takes. */
   private final Set<CompletableFuture<Void>> taking = ConcurrentHashMap.newKeySet();
 

@@ -1,6 +1,5 @@
 package io.raftwood.server.redis.connection;
 
-import io.raftwood.raft.failure.SendAloneException;
 import static io.raftwood.concurrent.Futures.failure;
 
 import io.raftwood.bytes.Bytes;
@@ -8,6 +7,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.failure.SendAloneException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisErrors;
@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells which calls of a bundle have to be sent again. */
-final class Neighbours {
-  private Neighbours() {}
+final class BundleRules {
+  private BundleRules() {}
 
   /** The keys of a read, or none if a write can change its reply without an event of theirs. */
   static List<Bytes> keysThatShowChanges(ParsedRequest read) {
@@ -39,8 +39,7 @@ final class Neighbours {
    */
   static boolean areToBlame(boolean writes, CompletableFuture<Replicated<RedisReply>> reply) {
     Optional<Throwable> failure = failure(reply);
-    if (isLeftOut(reply)
-        || failure.isPresent() && failure.get() instanceof LevelTooLowException) {
+    if (isLeftOut(reply) || failure.isPresent() && failure.get() instanceof LevelTooLowException) {
       return true;
     }
     if (!writes) {
@@ -54,9 +53,13 @@ final class Neighbours {
   }
 
   /**
-   * Whether the call, or a write before it, was not sent because it cannot keep its place in the bundle, or could overtake a write to another group.
+   * Whether the call, or a write before it, was not sent because it cannot keep its place in the
+   * bundle, or could overtake a write to another group.
    */
   static boolean isLeftOut(CompletableFuture<?> reply) {
-    return failure(reply).filter(cause -> cause instanceof SendAloneException || SlotsMovedException.isCauseOf(cause)).isPresent();
+    return failure(reply)
+        .filter(
+            cause -> cause instanceof SendAloneException || SlotsMovedException.isCauseOf(cause))
+        .isPresent();
   }
 }
