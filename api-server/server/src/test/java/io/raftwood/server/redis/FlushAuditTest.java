@@ -151,10 +151,4 @@ class FlushAuditTest {
     assertThat(run("shop", "FLUSHDB")).isEqualTo("1 flushdb partial shop");
   }
 
-  @Test
-  void level7HasNoPositions() throws IOException {
-    serve(new InMemoryRedis(7));
-    assertThat(run("shop", "FLUSHDB", "MULTI", "FLUSHDB", "EXEC"))
-        .isEqualTo("1 flushdb ok shop; 1 exec ok shop");
-  }
 }

@@ -1,5 +1,7 @@
 package io.raftwood.redis.eviction;
 
+import io.raftwood.raft.apply.LevelRow;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.machine.Eviction;
@@ -65,8 +67,8 @@ final class DatabaseShard {
       meter.advance(rows, id.ownership().in(id.database()), Position.read(group).revision());
     }
     bytes = meter.bytes(rows);
-    if (steps) {
-      logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
+    // Until it is raised, a group refuses measurements, and the meter needs its samples.
+if (steps && LevelRow.read(group) >= FeatureLevel.OLDEST_SERVED) { logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
     }
     mayEvict =
         id.database() != 0 || host.allowsFlush().orElseGet(() -> SharedMark.isRedisAlone(group));

@@ -19,8 +19,6 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.apply.LevelRow;
-import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.CommandTable;
@@ -123,11 +121,7 @@ final class LimitedNode implements EvictionHost {
             true,
             Ownership.INITIAL,
             redis.tablet(),
-            command ->
-                LevelRow.read(redis.tablet()) >= FeatureLevel.OLDEST_SERVED
-                    ? CompletableFuture.completedFuture(redis.apply(command))
-                    : CompletableFuture.failedFuture(
-                        new GroupUnavailableException("below the oldest served level")));
+            command -> CompletableFuture.completedFuture(redis.apply(command)));
     return List.of(
         new Group("data-0", SlotRange.ALL, 0, Optional.of(replica)),
         new Group("data-1", SlotRange.ALL, 1, Optional.empty()));

@@ -124,7 +124,6 @@ class SizeEstimateTest {
     node.limit(1, bytes * 6 / 5, EvictionPolicy.ALLKEYS_LRU);
     node.rounds(20);
     node.redis.apply(new KernelCommand.RaiseLevel(Feature.BYTE_COUNTS.level()).toCommand());
-
     node.rounds(20);
     assertThat(node.keys(1)).isEqualTo(4100);
     assertThat(node.evictor.board().bytes(1)).isEqualTo(bytes);
