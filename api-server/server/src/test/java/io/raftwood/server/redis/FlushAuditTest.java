@@ -150,5 +150,4 @@ class FlushAuditTest {
                 new Replicated<>(RedisErrors.partialFlush("no leader"), -1, false)));
     assertThat(run("shop", "FLUSHDB")).isEqualTo("1 flushdb partial shop");
   }
-
 }

@@ -1,7 +1,5 @@
 package io.raftwood.redis.eviction;
 
-import io.raftwood.raft.apply.LevelRow;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.machine.Eviction;
@@ -10,9 +8,11 @@ import io.raftwood.kv.object.MeasuringWalk;
 import io.raftwood.kv.object.SizeSurvey.Weighed;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.storage.StorageView;
 import java.util.List;
@@ -68,7 +68,8 @@ final class DatabaseShard {
     }
     bytes = meter.bytes(rows);
     // Until it is raised, a group refuses measurements, and the meter needs its samples.
-if (steps && LevelRow.read(group) >= FeatureLevel.OLDEST_SERVED) { logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
+    if (steps && LevelRow.read(group) >= FeatureLevel.OLDEST_SERVED) {
+      logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
     }
     mayEvict =
         id.database() != 0 || host.allowsFlush().orElseGet(() -> SharedMark.isRedisAlone(group));

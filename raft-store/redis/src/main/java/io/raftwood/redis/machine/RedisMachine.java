@@ -265,11 +265,14 @@ public final class RedisMachine implements TransactionalMachine {
     return queryLevel(AllowanceCodec.unmarked(command));
   }
 
-  /** All newer commands are generic, and say {@linkplain CommandSpec#since when they came}. */
+  /** A command that a served group may lack is generic, and has a {@link CommandSpec#since}. */
   @Override
   public int queryLevel(Bytes query) {
     return InvocationCodec.isInvocation(query)
-        ? specOf(query).map(CommandSpec::level).orElse(FeatureLevel.FIRST)
+        ? specOf(query)
+            .map(CommandSpec::level)
+            .filter(level -> level > FeatureLevel.OLDEST_SERVED)
+            .orElse(FeatureLevel.FIRST)
         : FeatureLevel.FIRST;
   }
 

@@ -15,8 +15,8 @@ final class RangeArguments {
   private static final Bytes GREATEST = Bytes.utf8("+");
 
   /**
-   * No sorted set is so large, so ranks beyond it mean the same. Nodes that know feature level 5 at
-   * most crash when the distance between two ranks overflows; within this bound it cannot.
+   * No sorted set is so large, so ranks beyond it mean the same. Within this bound the distance
+   * between two ranks cannot overflow.
    */
   private static final long RANK_MAX = 1L << 61;
 

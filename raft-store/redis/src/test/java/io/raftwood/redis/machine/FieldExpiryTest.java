@@ -8,32 +8,22 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
-import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.object.ExpiryTally;
 import io.raftwood.kv.object.ObjectRow;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Command;
-import io.raftwood.raft.Family;
-import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.apply.LevelGate;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.codec.InvocationCodec;
-import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.hash.FieldExpiryCommands;
 import io.raftwood.storage.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -237,24 +227,10 @@ class FieldExpiryTest {
         .isEqualTo(Bytes.fromHex("0201" + expiry + expiry));
     Bytes item = store.items(Bytes.EMPTY).get(0);
     assertThat(item.slice(0, 13)).isEqualTo(Bytes.fromHex("0204" + "0000040000000000" + "010168"));
-    for (int database : new int[] {0, 1}) {
-      assertThat(new RecordArchive().level(new DatabaseItem(database, item).encode())).isEqualTo(7);
-    }
   }
 
   @Test
-  void belowTheirLevelTheCommandsNameIt() {
-    LevelGate gate = new LevelGate("the cluster", List.of(new RedisMachine()));
-    for (CommandSpec spec : FieldExpiryCommands.ALL) {
-      Bytes payload =
-          InvocationCodec.encode(
-              spec.generic(HashCalls.arguments(spec.form().name() + " h 1 fields 1 f"))
-                  .invocation());
-      Optional<LevelTooLowException> refusal =
-          spec.form().writes()
-              ? gate.refusal(Command.of(Family.REDIS.id(), payload), 6)
-              : gate.refusal(new Query(Family.REDIS.id(), payload), 6);
-      assertThat(refusal.orElseThrow()).hasMessageStartingWith("needs feature level 7");
-    }
+  void scriptsKnowTheCommandsFromLevelSeven() {
+    assertThat(FieldExpiryCommands.ALL).allMatch(spec -> spec.level() == 7);
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -17,6 +18,8 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,9 +83,17 @@ class GenericCommandTest {
   }
 
   @Test
-  void theyNeedLevelSix() {
-    assertThat(new RedisMachine().commandLevel(PAYLOAD)).isEqualTo(6);
-    assertThat(new RedisMachine().queryLevel(PAYLOAD)).isEqualTo(6);
+  void theGateIsToldOnlyOfCommandsThatAServedGroupMayLack() {
+    for (CommandSignature form : CommandTable.forms()) {
+      List<Bytes> call = Stream.of((form.name() + "|a|b|c").split("\\|")).map(Bytes::utf8).toList();
+      int since =
+          CommandTable.findSent(call, FeatureLevel.NEWEST).map(CommandSpec::level).orElse(0);
+      Bytes payload =
+          InvocationCodec.encode(new Invocation(call, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL));
+      assertThat(new RedisMachine().commandLevel(payload))
+          .as(form.name())
+          .isEqualTo(since > FeatureLevel.OLDEST_SERVED ? since : FeatureLevel.FIRST);
+    }
   }
 
   @Test

@@ -245,12 +245,9 @@ class ListingsTest {
   void belowLevelSevenTheyAreNotAllowed() {
     redis = new InMemoryRedis(FeatureLevel.RELEASE_1_0);
     store = redis;
-    GenericCommand keys = (GenericCommand) CommandTable.listingWithin(words("keys *"), 0);
 
     assertThat(eval(0, CALL, "keys *"))
         .isEqualTo(RedisReply.Error.of("This Redis command is not allowed from script"));
-    assertThat(new RedisMachine().queryLevel(InvocationCodec.encode(keys.invocation())))
-        .isEqualTo(FeatureLevel.RELEASE_1_1);
   }
 
   @ParameterizedTest

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.InvocationCodec;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +32,9 @@ class NewerOptionsTest {
 
   private static int level(String call) {
     GenericCommand command = (GenericCommand) parse(call);
-    Bytes payload = InvocationCodec.encode(command.invocation());
-    RedisMachine machine = new RedisMachine();
-    return command.writes() ? machine.commandLevel(payload) : machine.queryLevel(payload);
+    return CommandTable.findSent(command.invocation().arguments(), FeatureLevel.NEWEST)
+        .orElseThrow()
+        .level();
   }
 
   @ParameterizedTest

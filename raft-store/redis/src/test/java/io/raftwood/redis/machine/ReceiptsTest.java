@@ -285,8 +285,7 @@ class ReceiptsTest {
           new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
       assertThat(new RedisMachine().adds(InvocationCodec.encode(invocation))).isFalse();
       int level = spec.form().name().equals(InternalCommand.TAKE_AND_SETTLE.name()) ? 7 : 6;
-      assertThat(new RedisMachine().commandLevel(InvocationCodec.encode(invocation)))
-          .isEqualTo(level);
+      assertThat(spec.level()).isEqualTo(level);
       assertThat(CommandTable.parse(arguments)).isEmpty();
       assertThat(call("eval return(redis.pcall(ARGV[1],'x')) 0 " + spec.form().name()))
           .contains("Unknown Redis command");

@@ -379,7 +379,6 @@ class StreamsTest {
     call("xgroup create empty g $ mkstream");
     List<Bytes> all = items(redis, 1 << 20);
     assertThat(all).hasSize(1 + 29 + (1 + 2 + 20) + (1 + 1 + 2) + 2).isEqualTo(items(redis, 1));
-    assertThat(all).allMatch(item -> new RecordArchive().level(item) == 6);
 
     InMemoryRedis target = new InMemoryRedis();
     for (Landing expected : List.of(Landing.WRITTEN, Landing.KEPT)) {
