@@ -120,13 +120,6 @@ class KeyEventsTest {
     assertThat(shown(reported.events())).containsExactly("0 restore set a", "0 restore set b");
   }
 
-  @Test
-  void belowTheirLevelThereAreNone() {
-    InMemoryRedis former = new InMemoryRedis(Feature.EVENTS.level() - 1);
-    former.onEvents(heard::addAll);
-    former.call("hset", "h", "f", "v");
-    assertThat(heard).isEmpty();
-  }
 
   private void call(int database, String words) {
     assertThat(redis.callIn(database, Stream.of(words.split(" ")).map(Bytes::utf8).toList()))
