@@ -120,7 +120,6 @@ class KeyEventsTest {
     assertThat(shown(reported.events())).containsExactly("0 restore set a", "0 restore set b");
   }
 
-
   private void call(int database, String words) {
     assertThat(redis.callIn(database, Stream.of(words.split(" ")).map(Bytes::utf8).toList()))
         .isNotInstanceOf(RedisReply.Error.class);

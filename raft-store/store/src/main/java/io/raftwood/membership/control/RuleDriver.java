@@ -17,14 +17,12 @@ import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.KernelCommand;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -185,13 +183,7 @@ public final class RuleDriver {
     }
     GroupRecord group = map.dataGroups().get(position);
     RuleCheck query = new RuleCheck(group.slots(), map.sharding().wantedRule(), from);
-    RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE,
-            false,
-            Deadline.after(STEP_TIME),
-            Optional.empty(),
-            longQueries);
+    RequestOptions options = RequestOptions.linearizable(Deadline.after(STEP_TIME), longQueries);
     return reader
         .read(group.name(), query.toQuery(), options)
         .thenApply(done -> RuleCheck.Page.LAYOUT.decode(done.value()))
