@@ -53,8 +53,7 @@ final class FrozenConstants {
       if (exists(name)) {
         Class<?> type = Class.forName("io.raftwood." + name);
         for (Field field : type.getDeclaredFields()) {
-          if (Modifier.isStatic(field.getModifiers())
-              && (field.getType().isPrimitive() || field.getType().isRecord())) {
+          if (Modifier.isStatic(field.getModifiers()) && isFrozen(field)) {
             field.setAccessible(true);
             values.put(type.getSimpleName() + "." + field.getName(), oneLine(field.get(null)));
           }
@@ -70,12 +69,22 @@ final class FrozenConstants {
     return values;
   }
 
-  static boolean exists(String name) {
+  /** {@code LimitErrors.FORMER} has the texts of level 6. */
+  private static boolean isFrozen(Field field) {
+    return field.getType().isPrimitive()
+        || field.getType().isRecord()
+        || field.getName().equals("FORMER");
+  }
+
+  private static boolean exists(String name) {
     return FrozenConstants.class.getResource("/io/raftwood/" + name.replace('.', '/') + ".class")
         != null;
   }
 
   private static String oneLine(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return map.entrySet().stream().map(FrozenConstants::oneLine).sorted().toList().toString();
+    }
     return value.toString().replace('\n', ' ');
   }
 }
