@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** The programs of the releases, oldest first, built from the history by {@code former/build}. */
 public enum FormerBuild {
@@ -35,17 +33,12 @@ public enum FormerBuild {
     this.level = level;
   }
 
-  /** The newest release from which an upgrade raises the feature level. */
-  public static FormerBuild upgradedInCi() {
+  /** The only release that can serve beside this build. */
+  public static FormerBuild previous() {
     return Arrays.stream(values())
-        .filter(build -> build.level < FeatureLevel.NEWEST)
-        .max(Comparator.naturalOrder())
+        .filter(build -> build.level == FeatureLevel.OLDEST_SERVED)
+        .findFirst()
         .orElseThrow();
-  }
-
-  /** The other releases that know {@code level}, for the release suite. */
-  public static Stream<FormerBuild> notInCi(int level) {
-    return Arrays.stream(values()).filter(build -> build.level >= level && build != upgradedInCi());
   }
 
   /**

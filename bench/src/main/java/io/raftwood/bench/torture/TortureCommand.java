@@ -84,10 +84,10 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
-              + " txn; level; redis; objects; scripts; queues; pubsub; groups; tracking; pins;"
+              + " txn; redis; objects; scripts; queues; pubsub; groups; tracking; pins;"
               + " pipelines; caches; watch; append; large;"
               + " census, backup (default with splits);"
-              + " writes (default with --power-cuts); or 'all' but level and large")
+              + " writes (default with --power-cuts); or 'all' but large")
   private List<String> workloads = new ArrayList<>();
 
   @Mixin private FaultOptions faults = new FaultOptions();
@@ -304,10 +304,6 @@ public final class TortureCommand implements Callable<Integer> {
       if (!Workloads.NAMES.contains(name)) {
         throw new IllegalArgumentException(
             "'" + name + "' is not a workload; there are " + String.join(", ", Workloads.NAMES));
-      }
-      if (workloads.contains(Workloads.LEVEL) && Workloads.OF_LATER_LEVELS.contains(name)) {
-        throw new IllegalArgumentException(
-            "'level' begins at feature level 1, and '" + name + "' needs a higher one");
       }
     }
     if (!workloads.isEmpty()) {

@@ -111,9 +111,6 @@ record TorturePlan(
   /** The JVM flags that inject bugs into the servers. */
   List<String> jvmFlags() {
     List<String> names = new ArrayList<>(testFaults);
-    if (workloads.contains(Workloads.LEVEL)) {
-      names.add("founded-at-first-level");
-    }
     if (faults.stream().anyMatch(FaultKind::splits)) {
       names.add("slow-splits");
     }

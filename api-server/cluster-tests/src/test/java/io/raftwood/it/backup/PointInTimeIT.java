@@ -63,7 +63,7 @@ public class PointInTimeIT {
   @Test
   @Tag("release")
   void aReplayCrossesTheRaiseOfTheFeatureLevel() throws Exception {
-    Optional<List<String>> former = FormerBuild.upgradedInCi().javaOptions(directory);
+    Optional<List<String>> former = FormerBuild.previous().javaOptions(directory);
     assumeTrue(former.isPresent(), "needs a full clone");
     // No timed snapshot comes between the raise and the backups after it.
     ClusterSpec spec = SPEC.with("raft.snapshot-interval", "1h").with("node.warm-up", "0s");
@@ -76,7 +76,7 @@ public class PointInTimeIT {
         cluster.node(node).writeConfig(spec.with("history.retention", "1h"), nodes);
         cluster.start(node);
       }
-      assertThat(level()).isLessThan(FeatureLevel.NEWEST);
+      assertThat(level()).isEqualTo(FeatureLevel.OLDEST_SERVED);
       compareUnderFaults(cluster, () -> eventually("admin level raise"));
       assertThat(level()).isEqualTo(FeatureLevel.NEWEST);
     }

@@ -211,15 +211,6 @@ class TortureIT {
     assertThat(ending.text()).contains("PASSED split: finished", "PASSED scripts: stay loaded");
   }
 
-  @Test
-  @Tag("release")
-  void recordsMoveAfterARaiseOfTheLevelWhileLeadersDie() throws Exception {
-    String[] options = "--workload level --fault kill-leader --duration 10 --seed 2".split(" ");
-    TortureProcess.Ending ending = TortureProcess.run(directory, options);
-    assertThat(ending.exitCode()).as(ending.text()).isZero();
-    assertThat(ending.text()).contains("PASSED level: all old records have moved");
-  }
-
   /** Negative controls: without them a green run says nothing about what nobody is told. */
   @Test
   @Tag("release")

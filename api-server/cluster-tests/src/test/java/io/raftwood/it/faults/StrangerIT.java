@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.ClusterSpec;
-import io.raftwood.it.FormerBuild;
 import io.raftwood.it.NodeFiles;
 import io.raftwood.it.PackagedProgram;
 import io.raftwood.it.PlacementAdmin;
@@ -14,7 +13,6 @@ import io.raftwood.it.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +34,7 @@ class StrangerIT {
       ours.kill(0);
       last = ours.awaitLeader("data-0", 0);
       follower = 3 - last;
-      try (ProcessCluster theirs = stranger("new", PackagedProgram.javaOptions())) {
+      try (ProcessCluster theirs = stranger()) {
         membersRestartAndRejoin();
         ours.kill(follower);
         assertNothingCrosses(theirs);
@@ -47,14 +45,7 @@ class StrangerIT {
                 line ->
                     line.contains("node 'n1' counts as down")
                         && line.contains("it is node 'n1' of cluster"));
-      }
-
-      Optional<List<String>> release = FormerBuild.V1_2_0.javaOptions(directory);
-      if (release.isPresent()) {
-        try (ProcessCluster theirs = stranger("old", release.get())) {
-          assertNothingCrosses(theirs);
-          assertRecoveryIsPlanned();
-        }
+        assertRecoveryIsPlanned();
       }
     }
   }
@@ -79,9 +70,9 @@ class StrangerIT {
     assertThat(ours.node(last).logLines()).anyMatch(line -> line.startsWith("given up: n1, "));
   }
 
-  private ProcessCluster stranger(String name, List<String> program) throws Exception {
+  private ProcessCluster stranger() throws Exception {
     List<Integer> ports = List.of(FreePorts.take(1).get(0), ours.node(0).raftPort());
-    return ProcessCluster.start(SPEC.withNodes(1), directory.resolve(name), program, ports);
+    return ProcessCluster.open(SPEC.withNodes(1), directory.resolve("theirs"), ports);
   }
 
   /** Once the last leader has resigned, only the dead node's report says that it leads. */

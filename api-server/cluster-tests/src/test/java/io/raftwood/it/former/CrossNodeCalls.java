@@ -10,41 +10,79 @@ import io.raftwood.it.workload.RedisLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * What feature levels 6 to 8 offer Redis clients, begun at one node and finished at the next, which
+ * What the previous release offers Redis clients, begun at one node and finished at the next, which
  * may run another build. Each attempt has keys of its own, so that it can be repeated.
  */
 final class CrossNodeCalls {
-  static final int DATABASE = 7;
-
+  private static final int DATABASE = 7;
   private static final int FLUSHED_DATABASE = 8;
   private static final int LIMITED_DATABASE = 9;
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String FAR = "7258118400000";
 
+  private final Cluster cluster;
   private final List<Integer> ports;
   private final List<Integer> sentinelPorts;
   private final List<String> finished = new ArrayList<>();
   private int attempts;
-  private Optional<Cluster> ofLevelEight = Optional.empty();
 
-  CrossNodeCalls(List<Integer> ports, List<Integer> sentinelPorts) {
+  CrossNodeCalls(Cluster cluster, List<Integer> ports, List<Integer> sentinelPorts) {
+    this.cluster = cluster;
     this.ports = ports;
     this.sentinelPorts = sentinelPorts;
-  }
-
-  /** Adds the calls of feature level 8, which {@code cluster} has reached. */
-  void addLevelEight(Cluster cluster) {
     CommandsHere commands = new CommandsHere(cluster);
+    commands.run("admin databases pin " + DATABASE).ok();
     commands.run("admin databases limit " + LIMITED_DATABASE + " 64KiB --policy allkeys-lru").ok();
     commands.run("backup expect 26h").ok();
-    ofLevelEight = Optional.of(cluster);
+  }
+
+  /** Clients that wait for a job, each on a list of its own. */
+  final class Waiters implements AutoCloseable {
+    private final Map<String, RespClient> clients = new HashMap<>();
+
+    void wakeThrough(int node) throws IOException {
+      for (Map.Entry<String, RespClient> waiter : clients.entrySet()) {
+        String list = waiter.getKey();
+        Await.until("a job on " + list, LIMIT, () -> push(ports.get(node), list));
+        assertThat(lines("BLPOP", waiter.getValue().reply())).containsExactly(list, "job");
+      }
+    }
+
+    private boolean push(int port, String list) throws IOException {
+      try (RespClient client = new RespClient(port)) {
+        ask(client, "SELECT " + DATABASE);
+        return !ask(client, "RPUSH " + list + " job").isEmpty();
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      for (RespClient client : clients.values()) {
+        client.close();
+      }
+    }
+  }
+
+  /** Blocks a client at each node that stays while {@code node} restarts. */
+  Waiters blockAtAllBut(int node) throws IOException {
+    Waiters waiters = new Waiters();
+    for (int other = 0; other < ports.size(); other++) {
+      if (other != node) {
+        String list = "waiting-" + ++attempts;
+        RespClient client = new RespClient(ports.get(other));
+        waiters.clients.put(list, client);
+        ask(client, "SELECT " + DATABASE);
+        client.send(RespClient.request("BLPOP", list, "0"));
+      }
+    }
+    return waiters;
   }
 
   /** Makes the calls from each node, and checks what the earlier ones have stored. */
@@ -54,10 +92,8 @@ final class CrossNodeCalls {
       int to = ports.get((node + 1) % ports.size());
       Await.until("calls at the ports " + from + " and " + to, LIMIT, () -> attempt(from, to));
     }
-    ofLevelEight.ifPresent(this::askEachNode);
-    if (!sentinelPorts.isEmpty()) {
-      Await.until("one master at all Sentinel ports", LIMIT, this::sentinelsAgree);
-    }
+    askEachNode();
+    Await.until("one master at all Sentinel ports", LIMIT, this::sentinelsAgree);
   }
 
   /** Deletes all keys. */
@@ -71,7 +107,7 @@ final class CrossNodeCalls {
   }
 
   /** {@code admin top} exits with 3 unless the node has understood the samples of all others. */
-  private void askEachNode(Cluster cluster) {
+  private void askEachNode() {
     for (int node = 0; node < cluster.size(); node++) {
       String endpoint = "127.0.0.1:" + cluster.node(node).httpPort();
       CommandsHere commands = new CommandsHere(Map.of("RAFTWOOD_ENDPOINTS", endpoint));
@@ -89,6 +125,7 @@ final class CrossNodeCalls {
       ask(first, "SELECT " + DATABASE);
       ask(second, "SELECT " + DATABASE);
       store(first, second, key);
+      storeDocuments(first, second, key);
       wake(first, second, key);
       finished.add(key);
       for (String earlier : finished) {
@@ -97,12 +134,10 @@ final class CrossNodeCalls {
             .containsExactly(":" + FAR, ":-1");
       }
     }
-    if (ofLevelEight.isPresent()) {
-      try (RespClient first = new RespClient(from);
-          RespClient second = new RespClient(to)) {
-        listAndFlush(first, second, key);
-        evict(first, second, key);
-      }
+    try (RespClient first = new RespClient(from);
+        RespClient second = new RespClient(to)) {
+      listAndFlush(first, second, key);
+      evict(first, second, key);
     }
     return true;
   }
@@ -143,6 +178,20 @@ final class CrossNodeCalls {
     String count = "redis.call('SET',KEYS[1],#redis.call('KEYS',ARGV[1]))";
     ask(first, "EVAL " + count + " 1 " + key + "count " + key + "*");
     assertThat(ask(second, "SET " + key + "count seen IFEQ 3")).containsExactly("+OK");
+  }
+
+  private static void storeDocuments(RespClient first, RespClient second, String key)
+      throws IOException {
+    ask(first, "JSON.SET " + key + "document $ {\"z\":1,\"a\":[]}");
+    ask(second, "JSON.ARRAPPEND " + key + "document $.a 2.5");
+    ask(first, "BF.INSERT " + key + "filter CAPACITY 2 ITEMS a b c");
+    assertThat(ask(second, "BF.EXISTS " + key + "filter c")).containsExactly(":1");
+    String library =
+        "#!lua name=reader\nredis.register_function('read', function() return redis.call('JSON.GET', '%s') end)"
+            .formatted(key + "document");
+    RedisLoad.checked("FUNCTION", second.ask("FUNCTION", "LOAD", "REPLACE", library));
+    assertThat(ask(first, "FCALL read 1 " + key + "document"))
+        .containsExactly("{\"z\":1,\"a\":[2.5]}");
   }
 
   private static void wake(RespClient first, RespClient second, String key) throws IOException {

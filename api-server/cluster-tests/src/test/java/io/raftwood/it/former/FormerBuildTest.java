@@ -12,6 +12,6 @@ class FormerBuildTest {
   void ciBuildsTheReleaseThatItUpgrades() {
     assertThat(Checkout.path(".ci/run"))
         .content()
-        .contains("former/build " + FormerBuild.upgradedInCi().commit);
+        .contains("former/build " + FormerBuild.previous().commit);
   }
 }

@@ -12,7 +12,7 @@ import io.raftwood.it.CommandsHere;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.Splits;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +28,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,7 +107,7 @@ class FormerDataIT {
     String commit = fixture.commit();
     Path password = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
     String ada = " --user ada --password-file " + password;
-    unpack(commit + "/data.zip", directory.resolve("n1/data"));
+    FormerFiles.unpack(commit + "/data.zip", directory.resolve("n1/data"));
     PORTS.forEach(FreePorts::awaitFree);
     ClusterSpec spec = oneNode(fixture).withDataGroups(2).with("auth.enabled", "true");
     spec = fixture.history() ? spec.with("history.retention", "24h") : spec;
@@ -117,6 +115,9 @@ class FormerDataIT {
     try (ProcessCluster cluster = ProcessCluster.open(spec, directory, PORTS)) {
       pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
+      String level = commands.run("admin level -o json" + ada).ok();
+      assertThat(JSON.parseObject(level).getIntValue("level"))
+          .isEqualTo(FeatureLevel.OLDEST_SERVED);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
@@ -130,7 +131,7 @@ class FormerDataIT {
         String moment = Files.readString(copy(commit + "/past.txt")).strip();
         commands.run("backup save " + past + " --at " + moment + ada).ok();
       }
-      // From here on rows may change their form, which nobody must see.
+      // Rows may change their form with each level, which nobody must see.
       commands.run("admin level raise" + ada).ok();
       assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
@@ -146,7 +147,7 @@ class FormerDataIT {
       if (fixture.redis()) {
         try (RespClient client = connect(true)) {
           FormerObjects objects = new FormerObjects(client);
-          if (Feature.SMALL_ORDER.isEnabledAt(fixture.level())) {
+          if (fixture.pins()) {
             objects.outgrowOrder();
           }
           objects.assertChangeable();
@@ -381,19 +382,5 @@ class FormerDataIT {
       }
     }
     return file;
-  }
-
-  private void unpack(String name, Path target) throws IOException {
-    try (ZipInputStream zip = new ZipInputStream(getClass().getResourceAsStream(name))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path file = target.resolve(entry.getName());
-        if (entry.isDirectory()) {
-          Files.createDirectories(file);
-        } else {
-          Files.createDirectories(file.getParent());
-          Files.copy(zip, file);
-        }
-      }
-    }
   }
 }

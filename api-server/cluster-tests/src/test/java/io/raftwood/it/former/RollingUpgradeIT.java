@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alibaba.fastjson2.JSON;
-import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.ClusterSpec;
@@ -32,19 +31,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three nodes of an earlier build are upgraded one after another, go back, and are upgraded again,
- * while clients compare each answer with a model: so nothing is lost, and builds that serve
+ * Three nodes of the previous release are upgraded one after another, go back, and are upgraded
+ * again, while clients compare each answer with a model: so nothing is lost, and builds that serve
  * together understand each other and store the same.
  */
 @Timeout(value = 55, unit = TimeUnit.MINUTES)
@@ -56,11 +50,11 @@ class RollingUpgradeIT {
   private static final String TREE = "words";
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  /** With a snapshot that soon a node that comes back may need one, of the other build. */
+  /** A node that comes back after two snapshots needs the last, which the other build has made. */
   private static final ClusterSpec SPEC =
       ClusterSpec.calm()
           .withNodes(TestSettings.number("upgrade-nodes", 3))
-          .with("raft.snapshot-interval", "2s")
+          .with("raft.snapshot-interval", "1h")
           .with("raft.snapshot-log-margin", "0");
 
   @TempDir Path directory;
@@ -68,113 +62,53 @@ class RollingUpgradeIT {
   private final List<ModelClient> clients = new ArrayList<>();
   private final List<RedisLoad> redisClients = new ArrayList<>();
   private final AtomicInteger rounds = new AtomicInteger();
-  private Optional<CrossNodeCalls> crossNodeCalls = Optional.empty();
+  private final List<Integer> ports = FreePorts.take(SPEC.nodes());
+  private final List<Integer> sentinelPorts = FreePorts.take(SPEC.nodes());
+  private CrossNodeCalls crossNodeCalls;
   private int entries;
 
-  @ParameterizedTest
-  @EnumSource(names = "WITH_REDIS", mode = EnumSource.Mode.EXCLUDE)
-  @Tag("release")
-  void nothingIsLostByAnUpgradeTheWayBackAndAnother(FormerBuild release) throws Exception {
-    List<String> former = program(release);
-    // The first release has no warm-up, and refuses the setting.
-    ClusterSpec spec = SPEC;
-    for (int node = 0; node < SPEC.nodes() && release != FormerBuild.FIRST; node++) {
-      spec = spec.withEnvironment(node, Map.of(PackagedProgram.WARM_UP, "0s"));
-    }
-    try (ProcessCluster cluster = ProcessCluster.start(spec, directory, former);
-        RunningClients running = new RunningClients(CLIENTS + 1)) {
-      startClients(cluster, running);
-      List<String> present = PackagedProgram.javaOptions();
-      awaitWhole(cluster, running);
-      for (List<String> program : List.of(present, former, present)) {
-        for (int node = 0; node < cluster.size(); node++) {
-          restart(cluster, running, node, program);
-        }
-      }
-      running.stop(LIMIT);
-      assertNothingIsLost(cluster);
-      if (release.level < FeatureLevel.NEWEST) {
-        raiseLevel(cluster);
-        assertNoWayBack(cluster, former);
-      }
-    }
-  }
-
   @Test
-  void redisClientsLoseNothingByAnUpgradeAndARaiseOfTheLevel() throws Exception {
-    upgradeUnderRedisClients(FormerBuild.upgradedInCi());
-  }
-
-  static Stream<FormerBuild> otherReleasesWithRedis() {
-    return FormerBuild.notInCi(FormerBuild.WITH_REDIS.level)
-        .filter(build -> build.level < FeatureLevel.NEWEST);
-  }
-
-  @ParameterizedTest
-  @MethodSource("otherReleasesWithRedis")
-  @Tag("release")
-  void redisClientsOfEarlierReleasesLoseNothingEither(FormerBuild release) throws Exception {
-    upgradeUnderRedisClients(release);
-  }
-
-  private static ClusterSpec withRedis(List<Integer> ports, List<Integer> sentinelPorts) {
-    ClusterSpec spec = SPEC.with("raft.snapshot-interval", "1h");
-    for (int node = 0; node < ports.size(); node++) {
-      Map<String, String> environment = new HashMap<>(Map.of(PackagedProgram.WARM_UP, "0s"));
-      environment.put("RAFTWOOD_REDIS_PORT", ports.get(node).toString());
-      if (!sentinelPorts.isEmpty()) {
-        environment.put("RAFTWOOD_REDIS_SENTINEL_PORT", sentinelPorts.get(node).toString());
-      }
-      spec = spec.withEnvironment(node, environment);
-    }
-    return spec;
-  }
-
-  private void upgradeUnderRedisClients(FormerBuild release) throws Exception {
-    List<String> former = program(release);
-    boolean hasLevelSeven = release.level >= FeatureLevel.RELEASE_1_1;
-    List<Integer> ports = FreePorts.take(SPEC.nodes());
-    List<Integer> sentinelPorts = hasLevelSeven ? FreePorts.take(SPEC.nodes()) : List.of();
-    CrossNodeCalls calls = new CrossNodeCalls(ports, sentinelPorts);
+  void nothingIsLostByAnUpgradeTheWayBackAnotherAndARaiseOfTheLevel() throws Exception {
+    List<String> former = program(FormerBuild.previous());
+    List<String> present = PackagedProgram.javaOptions();
     for (int node = 0; node < ports.size(); node++) {
       redisClients.add(new RedisLoad(node, ports));
     }
-    try (ProcessCluster cluster =
-            ProcessCluster.start(withRedis(ports, sentinelPorts), directory, former);
+    try (ProcessCluster cluster = ProcessCluster.start(withRedis(), directory, former);
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
-      if (hasLevelSeven) {
-        new CommandsHere(cluster).run("admin databases pin " + CrossNodeCalls.DATABASE).ok();
-        crossNodeCalls = Optional.of(calls);
-      }
-      if (release.level >= FeatureLevel.RELEASE_1_2) {
-        calls.addLevelEight(cluster);
-      }
+      crossNodeCalls = new CrossNodeCalls(cluster, ports, sentinelPorts);
       startClients(cluster, running);
-      upgradeBySnapshots(cluster, running);
-      int leader = cluster.awaitLeader("data-0");
-      restart(cluster, running, leader, former);
-      restart(cluster, running, leader, PackagedProgram.javaOptions());
-      if (release == FormerBuild.WITH_REDIS) {
-        String tooLow = "-ERR nothing was done: needs feature level 6";
-        awaitReply(cluster, ports, tooLow, "EVAL", "return 1 + 1", "0");
-        awaitReply(cluster, ports, tooLow, "BITCOUNT", "absent");
-        String noDatabase = "-ERR DB index is out of range: database 1 needs";
-        awaitReply(cluster, ports, noDatabase, "SELECT", "1");
-      }
+      awaitWhole(cluster, running);
+      roll(cluster, running, present, true);
+      roll(cluster, running, former, true);
+      roll(cluster, running, present, false);
       raiseLevel(cluster);
-      awaitReply(cluster, ports, ":2\r\n", "EVAL", "return 1 + 1", "0");
-      awaitReply(cluster, ports, ":0\r\n", "BITCOUNT", "absent");
-      awaitReply(cluster, ports, "+OK\r\n", "SELECT", "1");
-      crossNodeCalls = Optional.of(calls);
       awaitWhole(cluster, running);
       running.stop(LIMIT);
-      calls.flush();
+      crossNodeCalls.flush();
       for (RedisLoad client : redisClients) {
         client.verifyAndDelete();
       }
       assertNothingIsLost(cluster);
       assertNoWayBack(cluster, former);
     }
+  }
+
+  private ClusterSpec withRedis() {
+    ClusterSpec spec = SPEC;
+    for (int node = 0; node < ports.size(); node++) {
+      spec =
+          spec.withEnvironment(
+              node,
+              Map.of(
+                  PackagedProgram.WARM_UP,
+                  "0s",
+                  "RAFTWOOD_REDIS_PORT",
+                  ports.get(node).toString(),
+                  "RAFTWOOD_REDIS_SENTINEL_PORT",
+                  sentinelPorts.get(node).toString()));
+    }
+    return spec;
   }
 
   @AfterEach
@@ -193,34 +127,35 @@ class RollingUpgradeIT {
   }
 
   /**
-   * The leader is the second to be upgraded, so each build leads the other. A node that comes back
-   * finds the log compacted, and needs a snapshot.
+   * The leader is the second to get {@code program}, so each build leads the other.
+   *
+   * @param bySnapshots whether a node that comes back finds the log compacted
    */
-  private void upgradeBySnapshots(ProcessCluster cluster, RunningClients running) throws Exception {
-    awaitWhole(cluster, running);
+  private void roll(
+      ProcessCluster cluster, RunningClients running, List<String> program, boolean bySnapshots)
+      throws Exception {
     int leader = cluster.awaitLeader("data-0");
-    cluster.install(PackagedProgram.javaOptions());
+    cluster.install(program);
     for (int turn = 0; turn < cluster.size(); turn++) {
       int node = Math.floorMod(leader + 1 - turn, cluster.size());
-      cluster.stop(node);
-      // The log is kept back to the snapshot before the last.
-      takeSnapshot(cluster, running);
-      takeSnapshot(cluster, running);
-      cluster.start(node);
-      awaitWhole(cluster, running);
-      assertThat(cluster.node(node).logLines())
-          .anyMatch(line -> line.contains("data-0: installed the snapshot"));
-    }
-  }
-
-  private static void awaitReply(
-      ProcessCluster cluster, List<Integer> ports, String start, String... call) {
-    for (int port : ports) {
-      Await.until(
-          "the reply " + start + " to " + call[0],
-          LIMIT,
-          () -> RespClient.askOnce(port, call).startsWith(start),
-          cluster::logs);
+      int logged = cluster.node(node).logLines().size();
+      try (CrossNodeCalls.Waiters waiters = crossNodeCalls.blockAtAllBut(node)) {
+        cluster.stop(node);
+        if (bySnapshots) {
+          // The log is kept back to the snapshot before the last.
+          takeSnapshot(cluster, running);
+          takeSnapshot(cluster, running);
+        }
+        cluster.start(node);
+        awaitWhole(cluster, running);
+        waiters.wakeThrough(node);
+      }
+      if (bySnapshots) {
+        assertThat(cluster.node(node).logLines().stream().skip(logged))
+            .anyMatch(line -> line.contains("data-0: installed the snapshot"));
+      }
+      String name = cluster.node(node).name();
+      TestSettings.say(NAME, name + " is back, " + rounds.get() * STEPS + " operations so far");
     }
   }
 
@@ -248,7 +183,6 @@ class RollingUpgradeIT {
     long seed = TestSettings.seed(NAME);
     for (int i = 0; i < CLIENTS; i++) {
       ModelClient client = new ModelClient(i, cluster, SPEC.dataGroups(), seed);
-      client.meetFormerNodes();
       clients.add(client);
       running.add(
           i,
@@ -290,22 +224,11 @@ class RollingUpgradeIT {
     return String.format("%06d", number);
   }
 
-  private void restart(
-      ProcessCluster cluster, RunningClients running, int node, List<String> program)
-      throws Exception {
-    cluster.install(program);
-    cluster.stop(node);
-    cluster.start(node);
-    awaitWhole(cluster, running);
-    String name = cluster.node(node).name();
-    TestSettings.say(NAME, name + " is back, " + rounds.get() * STEPS + " operations so far");
-  }
-
   /** What an operator waits for before the next node: all replicas are there and equal. */
   private void awaitWhole(ProcessCluster cluster, RunningClients running) throws Exception {
     awaitResponses(cluster, running);
     new CacheWrites(cluster).awaitWhole();
-    crossNodeCalls.ifPresent(CrossNodeCalls::run);
+    crossNodeCalls.run();
     cluster.awaitEqualReplicas();
   }
 

@@ -40,7 +40,7 @@ class SoakIT {
   void nothingIsLostAndNothingGrows() throws Exception {
     Application.assumeInstalled();
     directory = Files.createTempDirectory(Checkout.path("api-server/target"), "soak-");
-    Optional<List<String>> former = FormerBuild.upgradedInCi().javaOptions(directory);
+    Optional<List<String>> former = FormerBuild.previous().javaOptions(directory);
     assumeTrue(former.isPresent(), "the history has no release to upgrade from");
     SoakCluster cluster = new SoakCluster(directory, former.get());
     try (cluster) {

@@ -54,7 +54,6 @@ final class SoakOperator {
       upgrade(node);
     }
     insist("admin level raise");
-    insist("admin json on");
     addNode();
     insist("admin healing on --after " + SoakFaults.HEALING_DELAY.toSeconds() + "s");
     insist(

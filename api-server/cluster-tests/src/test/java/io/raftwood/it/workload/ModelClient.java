@@ -28,7 +28,6 @@ public final class ModelClient implements AutoCloseable {
   private final List<HustdbClient> nodes = new ArrayList<>();
   private final RecordSteps records;
   private final CacheSteps cache;
-  private boolean meetsFormerNodes;
   private long steps;
   private long repeated;
 
@@ -40,14 +39,6 @@ public final class ModelClient implements AutoCloseable {
     }
     records = new RecordSteps(number, random, dataGroups);
     cache = new CacheSteps(number, random);
-  }
-
-  /**
-   * Some nodes have the build of 5ab5262. A request that meets the end of one is sometimes answered
-   * with a bare 500, and is sent again like others that fail for now.
-   */
-  public void meetFormerNodes() {
-    meetsFormerNodes = true;
   }
 
   /** Does {@code operations} operations. */
@@ -81,10 +72,6 @@ public final class ModelClient implements AutoCloseable {
     assertThat(response).as("%s %s", once, step.call()).isEqualTo(step.expected());
   }
 
-  private boolean isOfFormerNode(HustdbResponse response) {
-    return meetsFormerNodes && response.status() == 500 && response.headers().isEmpty();
-  }
-
   private HustdbResponse ask(HustdbCall call, List<HttpReply.Header> headers) {
     long end = System.nanoTime() + PATIENCE.toNanos();
     String last = "";
@@ -93,7 +80,7 @@ public final class ModelClient implements AutoCloseable {
       try {
         HustdbResponse response =
             HustdbResponse.of(node.request(call.method(), call.target(), headers, call.body()));
-        if (!response.isPassing() && !isOfFormerNode(response)) {
+        if (!response.isPassing()) {
           return response;
         }
         last = response.toString();

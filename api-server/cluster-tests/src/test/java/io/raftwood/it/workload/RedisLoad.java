@@ -20,13 +20,8 @@ import java.util.stream.IntStream;
 public final class RedisLoad {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  /** The last is what c4524c9c says for a moment after its start. */
   private static final List<String> RETRYABLE =
-      List.of(
-          "-TRYAGAIN",
-          "-CLUSTERDOWN",
-          "-ERR outcome unknown",
-          "-ERR nothing was done: needs feature level");
+      List.of("-TRYAGAIN", "-CLUSTERDOWN", "-ERR outcome unknown");
 
   private static final String RELEASE =
       "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";

@@ -17,61 +17,58 @@ public final class Workloads {
   /** The cache, whose groups cost processor time of their own. */
   public static final String APPEND = "append";
 
-  /** Ranges of names, for which a cluster needs feature level 2. */
+  /** Ranges of names. */
   public static final String RANGE = "range";
 
-  /** Transactions, for which a cluster needs feature level 2. */
+  /** Transactions. */
   public static final String TRANSFER = "transfer";
 
-  /** Random transactions against a model; needs feature level 2. */
+  /** Random transactions against a model. */
   public static final String TXN = "txn";
 
-  /** The cluster begins at the first feature level, which is raised under load. */
-  public static final String LEVEL = "level";
-
-  /** Redis clients, for which a cluster needs feature level 4. */
+  /** Redis clients. */
   public static final String REDIS = "redis";
 
-  /** Redis hashes, sets and sorted sets; needs feature level 4. */
+  /** Redis hashes, sets and sorted sets. */
   public static final String OBJECTS = "objects";
 
-  /** Lua scripts, which need feature level 6. */
+  /** Lua scripts. */
   public static final String SCRIPTS = "scripts";
 
-  /** Lists with blocking pops; needs feature level 6. */
+  /** Lists with blocking pops. */
   public static final String QUEUES = "queues";
 
-  /** Channels and their subscribers; needs feature level 6. */
+  /** Channels and their subscribers. */
   public static final String PUBSUB = "pubsub";
 
-  /** A stream with a consumer group; needs feature level 6. */
+  /** A stream with a consumer group. */
   public static final String GROUPS = "groups";
 
-  /** Clients with client-side caches; needs feature level 7. */
+  /** Clients with client-side caches. */
   public static final String TRACKING = "tracking";
 
-  /** Pinned databases; needs feature level 7. */
+  /** Pinned databases. */
   public static final String PINS = "pins";
 
-  /** Pipelined reads over several groups; needs feature level 4. */
+  /** Pipelined reads over several groups. */
   public static final String PIPELINES = "pipelines";
 
-  /** Flushes and eviction; needs feature level 8. */
+  /** Flushes and eviction. */
   public static final String CACHES = "caches";
 
-  /** JSON documents and Bloom filters; needs feature level 9. */
+  /** JSON documents and Bloom filters. */
   public static final String DOCUMENTS = "documents";
 
-  /** The change feed, which older builds lack. */
+  /** The change feed. */
   public static final String WATCH = "watch";
 
   /** Values of up to 32 MiB, which leave no CPU for other workloads. */
   public static final String LARGE = "large";
 
-  /** Counts and walks across all groups, which need feature level 6. */
+  /** Counts and walks across all groups. */
   public static final String CENSUS = "census";
 
-  /** Point-in-time backups; needs feature level 6. */
+  /** Point-in-time backups. */
   public static final String BACKUP = "backup";
 
   /** The load under lasting faults, which no other run can have. */
@@ -87,15 +84,10 @@ public final class Workloads {
           REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS, TRACKING, PINS, PIPELINES, CACHES,
           DOCUMENTS);
 
-  /** The workloads that cannot begin at the first feature level. */
-  public static final List<String> OF_LATER_LEVELS =
-      Stream.concat(Stream.of(RANGE, TRANSFER, TXN, LARGE, CENSUS, BACKUP), OF_REDIS.stream())
-          .toList();
-
   public static final List<String> NAMES =
       Stream.of(
               USUAL,
-              List.of(RANGE, TRANSFER, TXN, LEVEL),
+              List.of(RANGE, TRANSFER, TXN),
               OF_REDIS,
               List.of(WATCH, APPEND, LARGE, WRITES, CENSUS, BACKUP))
           .flatMap(List::stream)
@@ -103,7 +95,7 @@ public final class Workloads {
 
   /** The workloads that can share a run. */
   public static final List<String> COMBINABLE =
-      NAMES.stream().filter(name -> !name.equals(LEVEL) && !name.equals(LARGE)).toList();
+      NAMES.stream().filter(name -> !name.equals(LARGE)).toList();
 
   private Workloads() {}
 
@@ -121,7 +113,6 @@ public final class Workloads {
       case RANGE -> new RangeWorkload();
       case TRANSFER -> new TransferWorkload();
       case TXN -> new TransactionWorkload();
-      case LEVEL -> new LevelWorkload();
       case WATCH -> new WatchWorkload();
       case APPEND -> new AppendWorkload(cacheForgets);
       case LARGE -> new LargeWorkload();
