@@ -98,7 +98,8 @@ class FormerDataIT {
         new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), 5),
         new Fixture("ffdbfc6a", Instant.parse("2026-12-30T02:09:35Z"), 6),
         new Fixture("a86e8e2e", Instant.parse("2027-01-02T03:10:58Z"), 7),
-        new Fixture("428c4672", Instant.parse("2027-01-04T04:04:10Z"), 8));
+        new Fixture("428c4672", Instant.parse("2027-01-04T04:04:10Z"), 8),
+        new Fixture("f0170776", Instant.parse("2027-01-05T19:12:58Z"), 9));
   }
 
   @ParameterizedTest
