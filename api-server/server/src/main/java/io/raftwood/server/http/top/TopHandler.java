@@ -16,8 +16,6 @@ import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.redis.RedisKeysHandler;
 import io.raftwood.server.response.KeySizesResponse;
-import io.raftwood.server.response.KeySizesResponse.Key;
-import io.raftwood.server.response.KeySizesResponse.Prefix;
 import io.raftwood.server.response.TopResponse;
 import io.raftwood.top.ClusterTop;
 import io.raftwood.top.Cost;
@@ -126,10 +124,10 @@ public final class TopHandler {
             scan.unmeasured(),
             table.isPruned(),
             table.largestFolders().stream()
-                .map(row -> new Prefix(subject(row.subject()), row.bytes(), row.keys()))
+                .map(row -> new KeySizesResponse.Prefix(subject(row.subject()), row.bytes(), row.keys()))
                 .toList(),
             table.largestKeys().stream()
-                .map(row -> new Key(subject(row.subject()), row.bytes()))
+                .map(row -> new KeySizesResponse.Key(subject(row.subject()), row.bytes()))
                 .toList()));
   }
 
