@@ -1,11 +1,10 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
@@ -13,6 +12,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.script.Library;
+import io.raftwood.server.response.ImportResponse;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.MessageDigest;
@@ -132,15 +132,16 @@ final class BackupRestore {
   }
 
   private void put(ApiRequest request, Manifest.Part part, Bytes payload, int items) {
-    JSONObject counts = JSON.parseObject(session.send(request.withBody(payload)).text());
-    written += counts.getLongValue("written");
-    kept += counts.getLongValue("kept");
-    expired += counts.getLongValue("expired");
-    refused += counts.getLongValue("refused");
-    if (part.hasRecords() && counts.getLongValue("refused") > 0) {
+    ImportResponse counts =
+        ResponseBody.read(session.send(request.withBody(payload)).text(), ImportResponse.class);
+    written += counts.written();
+    kept += counts.kept();
+    expired += counts.expired();
+    refused += counts.refused();
+    if (part.hasRecords() && counts.refused() > 0) {
       conflicts.suspect(payload);
     }
-    if (part.hasLibraries() && counts.getLongValue("refused") > 0) {
+    if (part.hasLibraries() && counts.refused() > 0) {
       String name = Library.nameOf(LibraryArchive.text(ArchivePage.decodeItems(payload).get(0)));
       session.warn(
           "raftwood: the library "

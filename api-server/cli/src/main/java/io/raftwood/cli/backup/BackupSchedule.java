@@ -1,15 +1,15 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.BackupStatus;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
+import io.raftwood.server.response.BackupStatusResponse;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -45,12 +45,12 @@ record BackupSchedule(CommandSession session) {
 
   /** Prints the status after {@code request}, and returns whether a backup is overdue. */
   boolean print(ApiRequest request, PrintWriter out) {
-    JSONObject status = JSON.parseObject(session.send(request).text());
-    boolean overdue = status.getBooleanValue("overdue");
-    out.println("last complete: " + status.getOrDefault("completed", "never"));
+    var status = ResponseBody.read(session.send(request).text(), BackupStatusResponse.class);
+    boolean overdue = status.overdue();
+    out.println("last complete: " + status.completed().orElse("never"));
     out.println(
         (overdue ? "overdue since: " : "next due by:   ")
-            + status.getOrDefault("due", "none is expected"));
+            + status.due().orElse("none is expected"));
     out.flush();
     return overdue;
   }

@@ -1,12 +1,13 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.text.ShellWord;
+import io.raftwood.server.response.UserResponse;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,9 +23,7 @@ record MissingUsers(List<JSONObject> users) {
     }
     String listing = session.send(ApiRequest.read("/admin/users", Target.CLUSTER)).text();
     List<String> present =
-        JSON.parseArray(listing).toList(JSONObject.class).stream()
-            .map(user -> user.getString(NAME))
-            .toList();
+        ResponseBody.list(listing, UserResponse.class).stream().map(UserResponse::name).toList();
     return new MissingUsers(
         saved.stream().filter(user -> !present.contains(user.getString(NAME))).toList());
   }

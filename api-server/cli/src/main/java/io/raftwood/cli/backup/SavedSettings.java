@@ -1,13 +1,15 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.server.response.DatabasesResponse;
+import io.raftwood.server.response.JsonSwitchResponse;
 import java.util.List;
 
 /** Carries the size limits of databases and the switch for JSON through a backup's manifest. */
@@ -85,21 +87,20 @@ record SavedSettings(CommandSession session) {
   }
 
   private List<JSONObject> limits() {
-    return ClusterStatus.objects(read("/admin/databases"), "databases").stream()
-        .filter(one -> one.getLongValue(LIMIT) > 0)
+    return read("/admin/databases", DatabasesResponse.class).databases().stream()
+        .filter(one -> one.limit() > 0)
         .map(
             one ->
-                JSONObject.of(
-                    DATABASE, one.get(DATABASE), LIMIT, one.get(LIMIT), POLICY, one.get(POLICY)))
+                JSONObject.of(DATABASE, one.database(), LIMIT, one.limit(), POLICY, one.policy()))
         .toList();
   }
 
   private boolean isJsonOn() {
-    return read(JSON_PATH).getBooleanValue("on");
+    return read(JSON_PATH, JsonSwitchResponse.class).on();
   }
 
-  private JSONObject read(String path) {
-    return JSON.parseObject(session.send(ApiRequest.read(path, Target.CLUSTER)).text());
+  private <T extends Record> T read(String path, Class<T> type) {
+    return ResponseBody.read(session.send(ApiRequest.read(path, Target.CLUSTER)).text(), type);
   }
 
   private static ApiRequest post(String path) {

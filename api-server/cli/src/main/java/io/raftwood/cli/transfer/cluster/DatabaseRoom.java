@@ -1,10 +1,9 @@
 package io.raftwood.cli.transfer.cluster;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -12,6 +11,8 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.item.ItemSink;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.server.response.DatabasesResponse;
+import io.raftwood.server.response.DatabasesResponse.Database;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class DatabaseRoom {
   private final TargetKeys target;
   private final Map<Integer, Long> taken = new HashMap<>();
   private final Map<Integer, Map<Bytes, Long>> replaced = new HashMap<>();
-  private Optional<Map<Integer, JSONObject>> known = Optional.empty();
+  private Optional<Map<Integer, Database>> known = Optional.empty();
 
   public DatabaseRoom(CommandSession session, TargetKeys target) {
     this.session = session;
@@ -41,23 +42,21 @@ public final class DatabaseRoom {
     return part.bytes() + (first ? part.name().length() : 0);
   }
 
-  private Map<Integer, JSONObject> limited() {
+  private Map<Integer, Database> limited() {
     if (known.isEmpty()) {
       known = Optional.of(ask());
     }
     return known.get();
   }
 
-  private Map<Integer, JSONObject> ask() {
-    JSONObject listing =
-        JSON.parseObject(session.send(ApiRequest.read("/admin/databases", Target.CLUSTER)).text());
-    Map<Integer, JSONObject> limited =
-        listing.getList("databases", JSONObject.class).stream()
-            .filter(database -> database.getLongValue("limit") > 0)
-            .collect(
-                Collectors.toMap(
-                    database -> database.getIntValue("database"), Function.identity()));
-    List<String> silent = listing.getList("unavailable", String.class);
+  private Map<Integer, Database> ask() {
+    String body = session.send(ApiRequest.read("/admin/databases", Target.CLUSTER)).text();
+    DatabasesResponse listing = ResponseBody.read(body, DatabasesResponse.class);
+    Map<Integer, Database> limited =
+        listing.databases().stream()
+            .filter(database -> database.limit() > 0)
+            .collect(Collectors.toMap(Database::database, Function.identity()));
+    List<String> silent = listing.unavailable();
     if (!limited.isEmpty() && !silent.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
@@ -104,21 +103,19 @@ public final class DatabaseRoom {
     if (!isLimited(database) || bytes == 0) {
       return;
     }
-    JSONObject listed = limited().get(database);
+    Database listed = limited().get(database);
     long added = taken.merge(database, bytes, Long::sum);
-    if (listed.getLongValue("bytes") + added > listed.getLongValue("limit")) {
+    if (listed.bytes() + added > listed.limit()) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           ("database %d has about %d bytes and a limit of %d, so %d more would %s. Import less, or"
                   + " raise the limit with 'raftwood admin databases limit'")
               .formatted(
                   database,
-                  listed.getLongValue("bytes"),
-                  listed.getLongValue("limit"),
+                  listed.bytes(),
+                  listed.limit(),
                   added,
-                  "noeviction".equals(listed.getString("policy"))
-                      ? "stop its writes"
-                      : "cause eviction"));
+                  "noeviction".equals(listed.policy()) ? "stop its writes" : "cause eviction"));
     }
   }
 

@@ -1,13 +1,12 @@
 package io.raftwood.cli.transfer.cluster;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
@@ -17,6 +16,7 @@ import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.server.response.ImportResponse;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class ImportCalls {
 
   /** Stores {@code items} by {@code rule}. */
   ImportCounts put(ImportRule rule, List<Item> items) {
-    JSONObject response = send(rule.parameter, items);
+    ImportResponse response = send(rule.parameter, items);
     unstored(response, false, items).forEach(this::name);
     return ImportCounts.of(response);
   }
@@ -109,7 +109,7 @@ public final class ImportCalls {
                 + ": the entries that a client has trimmed are still being removed; run the import again");
       }
       LockSupport.parkNanos(pauses == 0 ? 0 : PAUSE.toNanos());
-      JSONObject response = send(overwrite ? "continue-overwrite" : "continue", left);
+      ImportResponse response = send(overwrite ? "continue-overwrite" : "continue", left);
       counts = counts.plus(ImportCounts.of(response));
       unstored(response, false, left).forEach(this::name);
       left = unstored(response, true, left);
@@ -117,7 +117,7 @@ public final class ImportCalls {
     return counts;
   }
 
-  private JSONObject send(String rule, List<Item> items) {
+  private ImportResponse send(String rule, List<Item> items) {
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
             // A second copy of a large request would only add to the load of a slow cluster.
@@ -127,7 +127,7 @@ public final class ImportCalls {
             .with("redis-alone", String.valueOf(redisAlone))
             .withBody(ArchivePage.encodeItems(items.stream().map(Item::encoded).toList()));
     try {
-      return JSON.parseObject(session.send(request).text());
+      return ResponseBody.read(session.send(request).text(), ImportResponse.class);
     } catch (CommandFailedException e) {
       // The advice for an unknown outcome is about an option that an import does not have.
       throw e.exitCode() == ExitCode.UNKNOWN
@@ -137,14 +137,14 @@ public final class ImportCalls {
   }
 
   /** Those of {@code items} whose keys or tables the response lists as deferred, or as refused. */
-  private static List<Item> unstored(JSONObject response, boolean deferred, List<Item> items) {
-    if (!response.containsKey("unstored")) {
+  private static List<Item> unstored(ImportResponse response, boolean deferred, List<Item> items) {
+    if (response.unstored().isEmpty()) {
       return List.of();
     }
     Set<Long> digests =
-        response.getList("unstored", JSONObject.class).stream()
-            .filter(one -> one.getBooleanValue("deferred") == deferred)
-            .map(one -> HexFormat.fromHexDigitsToLong(one.getString("digest")))
+        response.unstored().get().stream()
+            .filter(one -> one.deferred() == deferred)
+            .map(one -> HexFormat.fromHexDigitsToLong(one.digest()))
             .collect(Collectors.toSet());
     return items.stream().filter(item -> digests.contains(item.digest())).toList();
   }

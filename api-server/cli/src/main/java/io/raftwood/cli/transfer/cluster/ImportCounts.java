@@ -1,6 +1,7 @@
 package io.raftwood.cli.transfer.cluster;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.server.response.ImportResponse;
 
 /**
  * The outcomes of items, or of keys under a rule of whole keys.
@@ -11,7 +12,16 @@ import com.alibaba.fastjson2.JSONObject;
 public record ImportCounts(long written, long replaced, long kept, long expired, long refused) {
   static final ImportCounts NONE = new ImportCounts(0, 0, 0, 0, 0);
 
-  /** Reads a response of {@code /admin/import}, or a checkpoint. */
+  static ImportCounts of(ImportResponse response) {
+    return new ImportCounts(
+        response.written(),
+        response.replaced().orElse(0L),
+        response.kept(),
+        response.expired(),
+        response.refused());
+  }
+
+  /** Reads a checkpoint. */
   static ImportCounts of(JSONObject json) {
     return new ImportCounts(
         json.getLongValue("written"),

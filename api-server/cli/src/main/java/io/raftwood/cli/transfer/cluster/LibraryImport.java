@@ -1,12 +1,12 @@
 package io.raftwood.cli.transfer.cluster;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.raft.Family;
@@ -14,6 +14,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.script.Library;
 import io.raftwood.redis.script.Script;
+import io.raftwood.server.response.ImportResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
             .with("family", Family.REDIS.id())
             .with("rule", (replace ? ImportRule.REPLACE : ImportRule.KEEP).parameter)
             .withBody(ArchivePage.encodeItems(List.of(LibraryArchive.item(text))));
-    return ImportCounts.of(JSON.parseObject(session.send(request).text()));
+    return ImportCounts.of(ResponseBody.read(session.send(request).text(), ImportResponse.class));
   }
 
   private static String reason(Bytes text) {

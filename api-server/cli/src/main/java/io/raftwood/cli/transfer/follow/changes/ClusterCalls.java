@@ -1,10 +1,9 @@
 package io.raftwood.cli.transfer.follow.changes;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
@@ -13,6 +12,8 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
+import io.raftwood.server.response.DatabasesResponse;
+import io.raftwood.server.response.HashTagsResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Collection;
@@ -95,15 +96,15 @@ public record ClusterCalls(CommandSession session) {
   /** The cluster's rule, as far as it places the keys of {@code databases}. */
   SlotRule rule(Collection<Integer> databases) {
     Map<Integer, Integer> pins = new HashMap<>();
-    for (JSONObject one : get("/admin/databases").getList("databases", JSONObject.class)) {
-      if (one.containsKey("slot") && databases.contains(one.getInteger("database"))) {
-        pins.put(one.getInteger("database"), one.getInteger("slot"));
+    for (var one : get("/admin/databases", DatabasesResponse.class).databases()) {
+      if (databases.contains(one.database())) {
+        one.slot().ifPresent(slot -> pins.put(one.database(), slot));
       }
     }
-    return new SlotRule(get("/admin/hash-tags").getBooleanValue("enabled"), pins);
+    return new SlotRule(get("/admin/hash-tags", HashTagsResponse.class).enabled(), pins);
   }
 
-  private JSONObject get(String path) {
-    return JSON.parseObject(session.send(ApiRequest.read(path, Target.CLUSTER)).text());
+  private <T extends Record> T get(String path, Class<T> type) {
+    return ResponseBody.read(session.send(ApiRequest.read(path, Target.CLUSTER)).text(), type);
   }
 }
