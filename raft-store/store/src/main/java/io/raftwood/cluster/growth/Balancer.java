@@ -3,6 +3,7 @@ package io.raftwood.cluster.growth;
 import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.cluster.placement.Swap;
 import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
@@ -128,14 +129,13 @@ final class Balancer {
   }
 
   private void repair(Piece piece) {
-    for (String from :
-        movable(piece).sorted(Comparator.<String, Long>comparing(loads::get).reversed()).toList()) {
-      int excess = zones.excess(piece.voters());
-      if (excess > 0) {
-        lightest(piece, from)
-            .filter(to -> zones.excessAfter(piece.voters(), from, to) < excess)
-            .ifPresent(to -> transfer(piece, from, to));
-      }
+    for (int excess = zones.excess(piece.voters()); excess > 0; excess--) {
+      Swap.best(
+              movable(piece),
+              loads.keySet().stream(),
+              Comparator.comparing(loads::get),
+              (from, to) -> zones.gainsBy(piece.voters(), from, to) && takes(to, piece))
+          .ifPresent(swap -> transfer(piece, swap.from(), swap.to()));
     }
   }
 
@@ -199,12 +199,10 @@ final class Balancer {
   }
 
   private boolean keepsZones(Move move) {
-    return keepsZones(move.piece(), move.from(), move.to())
-        && move.back().map(back -> keepsZones(back, move.to(), move.from())).orElse(true);
-  }
-
-  private boolean keepsZones(Piece piece, String from, String to) {
-    return zones.excessAfter(piece.voters(), from, to) <= zones.excess(piece.voters());
+    return !zones.losesBy(move.piece().voters(), move.from(), move.to())
+        && move.back()
+            .map(back -> !zones.losesBy(back.voters(), move.to(), move.from()))
+            .orElse(true);
   }
 
   /** How far the receiver's load stays below the sender's former load. */

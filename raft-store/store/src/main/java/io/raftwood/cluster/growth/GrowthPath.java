@@ -47,8 +47,9 @@ public record GrowthPath(List<GroupSplit> splits, List<Move> moves) {
       divided = divided.with(divided.sharding().withPending(split)).afterSplit(0);
     }
     List<Move> moves = new ArrayList<>();
+    ZoneRule zones = new ZoneRule(map);
     for (Target target : map.sharding().goal().map(GrowthGoal::targets).orElse(List.of())) {
-      addMoves(new ZoneRule(map), target.groupIn(divided), target.voters(), moves);
+      addMoves(zones, target.groupIn(divided), target.voters(), moves);
     }
     return new GrowthPath(splits, moves);
   }

@@ -293,27 +293,19 @@ public final class PlacementPlanner {
       more.ifPresent(voters::add);
       return more.isPresent();
     }
-    int excess = zones.excess(voters);
     return move(
         group.getKey(),
-        (from, to) -> load(to) + 1 < load(from) && zones.excessAfter(voters, from, to) <= excess);
+        (from, to) -> load(to) + 1 < load(from) && !zones.losesBy(voters, from, to));
   }
 
   /** Whether the most loaded voter for which that is {@code worthwhile} has got an heir. */
   private boolean move(String group, BiPredicate<String, String> worthwhile) {
     List<String> voters = wanted.get(group);
-    for (String from :
-        voters.stream().sorted(Comparator.comparingInt(this::load).reversed()).toList()) {
-      Optional<String> to =
-          candidates(group)
-              .filter(node -> worthwhile.test(from, node))
-              .min(Comparator.comparingInt(this::load));
-      if (to.isPresent()) {
-        replace(voters, from, to);
-        return true;
-      }
-    }
-    return false;
+    Optional<Swap> best =
+        Swap.best(
+            voters.stream(), candidates(group), Comparator.comparingInt(this::load), worthwhile);
+    best.ifPresent(swap -> replace(voters, swap.from(), Optional.of(swap.to())));
+    return best.isPresent();
   }
 
   /** Moves as few replicas as it takes to keep the {@link ZoneRule}, or to come closer to it. */
@@ -321,11 +313,8 @@ public final class PlacementPlanner {
     wanted.forEach(
         (group, voters) -> {
           boolean moved = true;
-          while (moved) {
-            int excess = zones.excess(voters);
-            moved =
-                excess > 0
-                    && move(group, (from, to) -> zones.excessAfter(voters, from, to) < excess);
+          while (moved && zones.excess(voters) > 0) {
+            moved = move(group, (from, to) -> zones.gainsBy(voters, from, to));
           }
         });
     return new PlacementPlan(List.of(), changes());

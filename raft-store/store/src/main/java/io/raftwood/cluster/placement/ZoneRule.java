@@ -86,6 +86,16 @@ public final class ZoneRule {
         Stream.concat(voters.stream().filter(node -> !node.equals(from)), Stream.of(to)).toList());
   }
 
+  /** Whether {@code to} in place of {@code from} brings {@code voters} closer to the rule. */
+  public boolean gainsBy(List<String> voters, String from, String to) {
+    return excessAfter(voters, from, to) < excess(voters);
+  }
+
+  /** Whether {@code to} in place of {@code from} takes {@code voters} further from the rule. */
+  public boolean losesBy(List<String> voters, String from, String to) {
+    return excessAfter(voters, from, to) > excess(voters);
+  }
+
   /** How {@code voters} of {@code group} break the rule, if they do. */
   public Optional<String> breach(String group, List<String> voters) {
     return voters.stream()

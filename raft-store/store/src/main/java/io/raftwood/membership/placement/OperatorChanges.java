@@ -219,10 +219,12 @@ public final class OperatorChanges {
   /** Plans on one map. */
   private final class Planning implements NodeChange.Handler<Wish> {
     private final ClusterMap map;
+    private final ZoneRule rule;
     private final boolean force;
 
     Planning(ClusterMap map, boolean force) {
       this.map = map;
+      this.rule = new ZoneRule(map);
       this.force = force;
     }
 
@@ -235,7 +237,6 @@ public final class OperatorChanges {
     }
 
     private void demandZones(GroupPreference wish) {
-      ZoneRule rule = new ZoneRule(map);
       List<String> present = map.group(wish.group()).orElseThrow().voters();
       Optional<String> breach = rule.breach(wish.group(), wish.voters());
       if (breach.isPresent() && rule.canHold() && rule.breach(wish.group(), present).isEmpty()) {
@@ -350,13 +351,13 @@ public final class OperatorChanges {
         throw new PlanRefusedException("zones need feature level " + Feature.ZONES.level());
       }
       List<String> zones = change.zones().stream().distinct().toList();
-      if (!new ZoneRule(map).zones().containsAll(zones)
+      if (!rule.zones().containsAll(zones)
           || zones.size() > PlacementCommand.PreferZones.ZONES_MAX) {
         throw new PlanRefusedException(
             "name up to "
                 + PlacementCommand.PreferZones.ZONES_MAX
                 + " of the nodes' zones: "
-                + new ZoneRule(map).zones());
+                + rule.zones());
       }
       PlacementPlan plan = groups.planner(map.withLeaderZones(zones)).balanceLeaders();
       return new Wish(
