@@ -112,7 +112,7 @@ public final class ServerNode implements AutoCloseable {
     DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
     backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
     Replays replays = new Replays(node.replicas, node.tablets, backups, NodeBackups::whole);
-    archives = new NodeHistory(config, node.replicas, replays, node.disks.space()::space);
+    archives = new NodeHistory(config.history(), node.replicas, replays, node.disks.space());
     NodeAdmin admin =
         assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms, archives);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));

@@ -188,12 +188,17 @@ public final class DiskGuard implements AutoCloseable {
     return thresholds.spareBytes(state.disk());
   }
 
-  /** How many bytes compactions may still take. Measures anew; for one thread. */
+  /** How many bytes compactions may still take. Measures anew, and may block. */
   public long compactionBytes() {
     return fresh
         .get()
         .map(disk -> thresholds.compactionBytes(space(), disk))
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** Bytes that can be added before space is short. Measures anew, and may block. */
+  public long ampleBytes() {
+    return fresh.get().map(thresholds::ampleBytes).orElse(Long.MAX_VALUE);
   }
 
   Disk disk() {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * Measures the file system of a data directory, and, where a quota asks for it, what the directory
- * itself holds. May block as long as the file system does; for one thread.
+ * itself holds. May block as long as the file system does. Thread-safe: callers share a walk.
  */
 public final class DiskMeter implements Supplier<Optional<Disk>> {
   private static final long WALK_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -43,7 +43,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
     this(directory, walks, nanoClock, false);
   }
 
-  /** A meter that spends up to a fifth of its caller's time on keeping the bytes used fresh. */
+  /** A meter that spends up to a fifth of the time on keeping the bytes used fresh. */
   public static DiskMeter eager(Path directory, boolean walks) {
     return new DiskMeter(directory, walks, System::nanoTime, true);
   }
@@ -58,7 +58,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
 
   /** The current figures; empty if the file system reports none. */
   @Override
-  public Optional<Disk> get() {
+  public synchronized Optional<Disk> get() {
     long total = file.getTotalSpace();
     long now = nanoClock.getAsLong();
     if (walks && (!walked || now - walkedNanos >= pauseNanos)) {

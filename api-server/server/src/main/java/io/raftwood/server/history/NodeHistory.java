@@ -7,16 +7,13 @@ import io.raftwood.backup.HistoryViews;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
-import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.RecoveryWindow;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.history.ReplicaHistory;
 import io.raftwood.server.config.HistoryConfig;
-import io.raftwood.server.config.ServerConfig;
-import io.raftwood.server.disk.DiskMeter;
+import io.raftwood.server.disk.DiskGuard;
 import io.raftwood.server.replica.ReplicaHost;
-import io.raftwood.server.settings.ConfigTranslation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,8 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,8 +42,7 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
   private final HistoryConfig config;
   private final ReplicaHost replicas;
   private final Replays replays;
-  private final Supplier<DiskSpace> space;
-  private final LongSupplier ampleBytes;
+  private final DiskGuard disk;
   private final HistoryBudget budget;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(Daemons.named("history-keeper"));
@@ -58,17 +52,12 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
   private boolean failing;
   private volatile Map<String, List<RecoveryWindow>> lastWindows = Map.of();
 
-  /** {@code space} is the level of the data directory's disk. */
-  public NodeHistory(
-      ServerConfig server, ReplicaHost replicas, Replays replays, Supplier<DiskSpace> space) {
-    config = server.history();
+  public NodeHistory(HistoryConfig config, ReplicaHost replicas, Replays replays, DiskGuard disk) {
+    this.config = config;
     this.replicas = replicas;
     this.replays = replays;
-    this.space = space;
+    this.disk = disk;
     budget = new HistoryBudget(config.retention(), config.maxBytes());
-    DiskThresholds thresholds = ConfigTranslation.thresholds(server.disk());
-    DiskMeter meter = DiskMeter.eager(server.node().dataDir(), thresholds.quotaBytes() > 0);
-    ampleBytes = () -> meter.get().map(thresholds::ampleBytes).orElse(Long.MAX_VALUE);
   }
 
   /** Begins to keep the history within its limits, and to export its metrics, if it is on. */
@@ -81,13 +70,13 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
 
   private void tick() {
     try {
-      if (space.get() != DiskSpace.AMPLE) {
+      if (disk.space() != DiskSpace.AMPLE) {
         replays.keepWithin(0);
         budget.suspend(histories().values());
       } else {
         requestBases();
         // On a small disk, writers can use up the ample space during the pause.
-        if (!nextRound.passed() && ampleBytes.getAsLong() >= dueBelowBytes) {
+        if (!nextRound.passed() && disk.ampleBytes() >= dueBelowBytes) {
           return;
         }
         round();
@@ -108,12 +97,12 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
     long began = System.nanoTime();
     if (replays.isBusy()) {
       // Dropping now could take away the very moment that is being recovered.
-      replays.keepWithin(ampleBytes.getAsLong());
+      replays.keepWithin(disk.ampleBytes());
       budget.measure(histories().values());
     } else {
-      budget.enforce(histories().values(), ampleBytes);
+      budget.enforce(histories().values(), disk::ampleBytes);
     }
-    dueBelowBytes = ampleBytes.getAsLong() / 8 * 7;
+    dueBelowBytes = disk.ampleBytes() / 8 * 7;
     nextRound =
         Deadline.after(
             Duration.ofNanos(
