@@ -128,17 +128,11 @@ record AdminAssembly(
             controls.node(),
             new RequestSampler(System.nanoTime()),
             node.cluster::map,
-            node.levels::level,
             node.runtime.transport());
     node.runtime.serve(PeerMessageKind.TOP, top);
     GrowthAdmin growth =
         membership.growth(
-            router,
-            node.levels::level,
-            guard,
-            node.disks.space()::spareBytes,
-            node.longQueries,
-            node.registry);
+            router, guard, node.disks.space()::spareBytes, node.longQueries, node.registry);
     return new NodeAdmin.Operations(
         membership.changes(),
         growth,

@@ -5,7 +5,6 @@ import io.raftwood.backup.BackupStatus;
 import io.raftwood.backup.BackupStatusMachine;
 import io.raftwood.backup.BackupStatusStore;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -61,11 +60,8 @@ record NodeBackupStatus(NodeReplication node, RequestRouter router) implements B
         .name(name)
         .help(help)
         .callback(
-            callback -> {
-              if (Feature.BACKUP_STATUS.isEnabledAt(node.levels.level())) {
-                stored().ifPresent(status -> callback.call(millis.applyAsLong(status) / 1e3));
-              }
-            })
+            callback ->
+                stored().ifPresent(status -> callback.call(millis.applyAsLong(status) / 1e3)))
         .register(node.registry);
   }
 }

@@ -184,10 +184,7 @@ final class NodeReplication implements AutoCloseable {
   GuardClient guard(RequestRouter router) {
     GuardClient guard =
         new GuardClient(
-            cluster.crossings(),
-            new GuardRoute(router, runtime.peerThreads()),
-            levels::level,
-            System::nanoTime);
+            cluster.crossings(), new GuardRoute(router, runtime.peerThreads()), System::nanoTime);
     membership.alsoTick(guard::tick);
     runtime.serve(
         PeerMessageKind.GUARD_FLUSH, request -> guard.flush().thenApply(done -> Bytes.EMPTY));

@@ -43,9 +43,6 @@ public interface GrowthAdmin {
   /** Splits one group, and moves nothing. With {@code force}, nodes may also be down. */
   CompletableFuture<Survey> split(String group, int cut, boolean force, Deadline deadline);
 
-  /** Like {@link #look}, but refused if the feature level has no stored split guard. */
-  CompletableFuture<Survey> guard();
-
   /** Has the split guard forget the requests that used {@code database}, or all. */
   CompletableFuture<Survey> clearGuard(OptionalInt database);
 

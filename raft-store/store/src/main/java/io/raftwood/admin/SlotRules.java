@@ -5,10 +5,8 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +29,6 @@ public record SlotRules(ClusterAdmin admin) {
    * names.
    */
   public CompletableFuture<Optional<String>> begin(SlotRule rule, Deadline deadline) {
-    if (!Feature.SPLITS.isEnabledAt(admin.levels().level())) {
-      return !rule.hashTags() && sharding().equals(Sharding.INITIAL)
-          ? CompletableFuture.completedFuture(Optional.empty())
-          : CompletableFuture.failedFuture(
-              new LevelTooLowException(
-                  "hash tags need feature level %d; 'raftwood admin level' says what is missing"
-                      .formatted(Feature.SPLITS.level())));
-    }
     return propose(new ShardingCommand.SetRule(rule.in(0), false), deadline);
   }
 

@@ -1,7 +1,6 @@
 package io.raftwood.admin;
 
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -15,7 +14,7 @@ public interface TimeAdmin {
    * @param group its name
    * @param failure why there are no numbers; empty if there are
    * @param lagMillis how far its time is behind the wall clocks of a majority of its voters
-   * @param leadMillis how far it is ahead of them; empty if the leader is too old a build to say
+   * @param leadMillis how far it is ahead of them
    * @param ending how many records a step over that lag would expire
    * @param endingExact false if there are more, too many to count in time
    */
@@ -23,7 +22,7 @@ public interface TimeAdmin {
       String group,
       String failure,
       long lagMillis,
-      OptionalLong leadMillis,
+      long leadMillis,
       long ending,
       boolean endingExact) {}
 

@@ -3,7 +3,6 @@ package io.raftwood.backup;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
@@ -28,7 +27,7 @@ public final class BackupStatusMachine extends MetaMachine<BackupStatusMachine.U
   record Update(boolean completes, long now, long maxAge) {}
 
   public BackupStatusMachine() {
-    super(Family.BACKUP_STATUS, Feature.BACKUP_STATUS, UPDATE);
+    super(Family.BACKUP_STATUS, UPDATE);
   }
 
   public static Command complete(long nowMillis) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.CacheRosterCommand.RegisterCache;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MemberStateChange;
@@ -201,10 +200,6 @@ class NodesTest {
 
     assertThat(node("n1").zone()).isEqualTo("a");
     assertThat(map().leaderZones()).containsExactly("a");
-    assertThat(
-            ClusterCommandCodec.level(
-                ClusterCommandCodec.encode(new MembershipCommand.SetZone("n1", ""))))
-        .isEqualTo(Feature.ZONES.level());
   }
 
   @Test

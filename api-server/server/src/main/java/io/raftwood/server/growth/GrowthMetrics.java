@@ -6,7 +6,6 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.membership.meta.ClusterDirectory;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
 
@@ -34,7 +33,7 @@ public record GrowthMetrics(ClusterDirectory cluster, LocalUsage local, BooleanS
             "trimming_replicas",
             "Replicas on this node that still hold rows of slots that they have lost.",
             map ->
-                local.usage(List.of()).replicas().stream()
+                local.usage().replicas().stream()
                     .filter(replica -> replica.state() == NodeUsage.State.TRIMMING)
                     .count())
         .register(registry);

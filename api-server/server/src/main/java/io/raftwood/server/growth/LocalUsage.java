@@ -9,8 +9,6 @@ import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.storage.TabletClosedException;
 import io.raftwood.storage.TabletStats;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,20 +20,12 @@ public record LocalUsage(
     ReplicaHost replicas,
     Supplier<NodeStats> disk,
     LongSupplier spareBytes) {
-  /** The reply to a survey about {@code cuts}. */
-  public NodeUsage usage(List<Integer> cuts) {
-    List<NodeUsage.Crossing> crossed = new ArrayList<>();
-    for (int cut : cuts) {
-      cluster
-          .crossings()
-          .across(cut)
-          .forEach((command, count) -> crossed.add(new NodeUsage.Crossing(cut, command, count)));
-    }
+  /** The reply to a survey. */
+  public NodeUsage usage() {
     return new NodeUsage(
         spareBytes.getAsLong(),
         disk.get().space(),
-        hosted().flatMap(replica -> measure(replica).stream()).toList(),
-        crossed);
+        hosted().flatMap(replica -> measure(replica).stream()).toList());
   }
 
   private Stream<JRaftGroup> hosted() {

@@ -1,8 +1,6 @@
 package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.ClusterMap;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.report.CopyReports;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
@@ -26,8 +24,7 @@ record CopyReportSender(
             .filter(replica -> replica.progress().isPresent() || replica.alarm().isPresent())
             .toList();
     reports.accept(self, copies);
-    int level = replicas.replica(ClusterMap.META_GROUP).map(JRaftGroup::level).orElse(0);
-    if (!copies.isEmpty() && Feature.COPY_REPORTS.isEnabledAt(level)) {
+    if (!copies.isEmpty()) {
       Bytes message = CopyReports.message(self, copies);
       for (NodeAddress other : others) {
         var unused = transport.call(other, PeerMessageKind.COPY_REPORT, message, TIMEOUT);

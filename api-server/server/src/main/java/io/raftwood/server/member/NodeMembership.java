@@ -8,7 +8,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.check.SnapshotService;
 import io.raftwood.membership.check.StateHashService;
@@ -47,7 +46,6 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.PeerChanges;
-import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.growth.GrowthMetrics;
@@ -65,7 +63,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -150,7 +147,6 @@ public final class NodeMembership implements AutoCloseable {
   /** Has this node take part in growth; to be called before the runtime starts. */
   public GrowthAdmin growth(
       GroupClient groups,
-      IntSupplier level,
       GuardClient guard,
       LongSupplier spareBytes,
       Executor planning,
@@ -160,7 +156,6 @@ public final class NodeMembership implements AutoCloseable {
         new Surveyor(
             observer(),
             runtime.transport(),
-            level,
             guard,
             new CensusTaker(cluster, groups, planning),
             planning);
@@ -178,11 +173,7 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   private GroupObserver observer() {
-    return new GroupObserver(cluster, board, this::level, wishes.cacheEnabled());
-  }
-
-  private int level() {
-    return replicas.find(ClusterMap.META_GROUP).map(RaftGroup::level).orElse(FeatureLevel.FIRST);
+    return new GroupObserver(cluster, board, wishes.cacheEnabled());
   }
 
   /** The control loops, and the ports through which they reach this node. */

@@ -8,7 +8,6 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.kv.row.Databases;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
@@ -84,14 +83,10 @@ public final class RecentMetrics {
       Daemons.start("metrics-sample", () -> sample(step, elections));
     }
     // A second into the step, the others have taken their samples.
-    if (step != fetched && now > step && Feature.SAMPLE_EXCHANGE.isEnabledAt(level())) {
+    if (step != fetched && now > step) {
       fetched = step;
       cluster.map().ifPresent(exchange::fetch);
     }
-  }
-
-  private int level() {
-    return replicas.replica(ClusterMap.META_GROUP).map(JRaftGroup::level).orElse(0);
   }
 
   private void noteElections(long now) {

@@ -6,7 +6,6 @@ import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
@@ -25,20 +24,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
  * Asks all nodes for their sampled requests, and answers them.
  *
- * @param level the cluster's feature level
  * @param executor for adding up, which takes too long for a network thread
  */
 public record TopExchange(
     String self,
     RequestSampler sampler,
     Supplier<Optional<ClusterMap>> cluster,
-    IntSupplier level,
     PeerTransport transport,
     Executor executor)
     implements ClusterTop, PeerService {
@@ -76,13 +72,11 @@ public record TopExchange(
       String self,
       RequestSampler sampler,
       Supplier<Optional<ClusterMap>> cluster,
-      IntSupplier level,
       PeerTransport transport) {
     this(
         self,
         sampler,
         cluster,
-        level,
         transport,
         Daemons.pool("top", 1, new ArrayBlockingQueue<>(WAITING_MAX)));
   }
@@ -95,27 +89,25 @@ public record TopExchange(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
     Bytes request = REQUEST.encode(new Request(map.get().clusterId(), seconds));
-    Map<String, String> missing = new TreeMap<>();
+
     Map<String, CompletableFuture<List<Row>>> asked = new TreeMap<>();
     for (NodeRecord node : map.get().nodes()) {
       if (node.name().equals(self)) {
         asked.put(self, own(seconds));
-      } else if (Feature.TOP_EXCHANGE.isEnabledAt(level.getAsInt())) {
+      } else {
         asked.put(
             node.name(),
             transport
                 .call(node.raft(), PeerMessageKind.TOP, request, TIMEOUT)
                 .thenApply(RESPONSE::decode));
-      } else {
-        missing.put(node.name(), "needs feature level " + Feature.TOP_EXCHANGE.level());
       }
     }
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-        .handleAsync((done, failure) -> sum(asked, missing), executor);
+        .handleAsync((done, failure) -> sum(asked), executor);
   }
 
-  private static Report sum(
-      Map<String, CompletableFuture<List<Row>>> replies, Map<String, String> missing) {
+  private static Report sum(Map<String, CompletableFuture<List<Row>>> replies) {
+    Map<String, String> missing = new TreeMap<>();
     CostTable costs = new CostTable();
     replies.forEach(
         (node, rows) -> {

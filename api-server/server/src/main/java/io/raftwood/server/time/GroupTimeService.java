@@ -23,7 +23,6 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -57,9 +56,7 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     long lag = in.u64();
     long ending = in.u64();
     boolean exact = in.u8() == 1;
-    // Version 1.0.0 does not send the lead, and ignores it.
-    OptionalLong lead = in.remaining() > 0 ? OptionalLong.of(in.u64()) : OptionalLong.empty();
-    return Optional.of(new GroupTime(group, "", lag, lead, ending, exact));
+    return Optional.of(new GroupTime(group, "", lag, in.u64(), ending, exact));
   }
 
   private static Bytes reply(Lag lag, long ending, boolean exact) {

@@ -7,15 +7,12 @@ import io.raftwood.admin.TimeAdmin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
-import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.replica.ReplicaHost;
@@ -25,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -135,16 +131,10 @@ public final class NodeTime implements TimeAdmin {
 
   private CompletableFuture<List<GroupTime>> askAll(boolean step) {
     Optional<ClusterMap> map = cluster.map();
-    Optional<RaftGroup> meta = replicas.find(ClusterMap.META_GROUP);
-    if (map.isEmpty() || meta.isEmpty()) {
+
+    if (map.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
-    }
-    if (!Feature.TIME_STEPS.isEnabledAt(meta.get().level())) {
-      return CompletableFuture.failedFuture(
-          new LevelTooLowException(
-              "needs feature level %d; 'raftwood admin level' says what is missing"
-                  .formatted(Feature.TIME_STEPS.level())));
     }
     List<CompletableFuture<GroupTime>> replies =
         map.get().begunGroups().stream()
@@ -175,13 +165,7 @@ public final class NodeTime implements TimeAdmin {
             (done, failed) -> {
               String why = failed == null ? "" : ": " + failed.getCause().getMessage();
               reply.complete(
-                  new GroupTime(
-                      group.name(),
-                      "no leader has answered" + why,
-                      0,
-                      OptionalLong.empty(),
-                      0,
-                      false));
+                  new GroupTime(group.name(), "no leader has answered" + why, 0, 0, 0, false));
             });
     return reply;
   }

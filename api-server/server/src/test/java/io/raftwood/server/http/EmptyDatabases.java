@@ -63,11 +63,6 @@ record EmptyDatabases(ClusterAdmin admin) implements GrowthAdmin, LimitAdmin {
   }
 
   @Override
-  public CompletableFuture<Survey> guard() {
-    throw unavailable();
-  }
-
-  @Override
   public CompletableFuture<Survey> clearGuard(OptionalInt database) {
     throw unavailable();
   }

@@ -37,7 +37,6 @@ import io.raftwood.top.ClusterTop;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -147,8 +146,8 @@ final class FakeAdmin implements ClusterAdmin {
       public CompletableFuture<List<GroupTime>> look() {
         return CompletableFuture.completedFuture(
             List.of(
-                new GroupTime("data-0", "", 90_000, OptionalLong.of(0), 12, true),
-                new GroupTime("data-1", "no leader", 0, OptionalLong.empty(), 0, false)));
+                new GroupTime("data-0", "", 90_000, 0, 12, true),
+                new GroupTime("data-1", "no leader", 0, 0, 0, false)));
       }
 
       @Override

@@ -25,7 +25,7 @@ class TopExchangeTest {
 
   private final Map<NodeAddress, TopExchange> running = new HashMap<>();
 
-  private TopExchange start(String name, Optional<ClusterMap> map, int level) {
+  private TopExchange start(String name, Optional<ClusterMap> map) {
     long earlier = System.nanoTime() - 1_000_000_000;
     RequestSampler sampler = new RequestSampler(earlier);
     sampler.add(earlier, new Requester("redis", "shop", 2), Optional.of(KEY), new Cost(1, 2, 3, 4));
@@ -34,7 +34,6 @@ class TopExchangeTest {
             name,
             sampler,
             () -> map,
-            () -> level,
             (address, kind, request, timeout) -> running.get(address).serve(request));
     running.put(MAP.node(name).orElseThrow().raft(), node);
     return node;
@@ -42,21 +41,14 @@ class TopExchangeTest {
 
   @Test
   void nodesAreAddedUpAndTheOthersNamed() {
-    start("n2", Optional.of(MAP), 8);
-    start("n3", Optional.empty(), 8);
+    start("n2", Optional.of(MAP));
+    start("n3", Optional.empty());
 
-    ClusterTop.Report report = start("n1", Optional.of(MAP), 8).collect(60).join();
+    ClusterTop.Report report = start("n1", Optional.of(MAP)).collect(60).join();
 
     assertThat(report.costs().ranking(Subject.Kind.KEY, Cost.Measure.TIME, 9))
         .containsExactly(new CostTable.Row(KEY, new Cost(2, 4, 6, 8)));
     assertThat(report.missing()).isEqualTo(Map.of("n3", "does not respond"));
-  }
-
-  @Test
-  void nodesThatMayBeOlderAreNotAsked() {
-    assertThat(start("n1", Optional.of(MAP), 7).collect(60).join().missing())
-        .containsOnlyKeys("n2", "n3")
-        .containsValue("needs feature level 8");
   }
 
   @Test

@@ -2,12 +2,8 @@ package io.raftwood.server.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.admin.TimeAdmin.GroupTime;
-import io.raftwood.bytes.ByteWriter;
-import io.raftwood.bytes.Bytes;
 import java.time.Duration;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class TimeLeadsTest {
@@ -33,14 +29,6 @@ class TimeLeadsTest {
     assertThat(leadAt(START)).hasMinutes(60);
     clockError = MINUTE;
     assertThat(leadAt(START)).isZero();
-  }
-
-  @Test
-  void theReplyOfAnOlderLeaderHasNoLead() {
-    Bytes reply = new ByteWriter().u8(1).u64(7).u64(3).u8(1).toBytes();
-
-    assertThat(GroupTimeService.reply("g", reply))
-        .contains(new GroupTime("g", "", 7, OptionalLong.empty(), 3, true));
   }
 
   private Duration leadAt(long applied) {

@@ -50,8 +50,6 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
 import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.DatabaseSet;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -273,21 +271,6 @@ public final class ClusterCommandCodec {
   /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no command. */
   public static ClusterCommand decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
-  }
-
-  /** The feature level from which on {@code command} may be in a log. */
-  public static int level(Bytes command) {
-    int tag = command.length() > 1 ? command.at(1) : 0;
-    return switch (tag) {
-      case REVOKE_CERTIFICATES -> Feature.CERTIFICATE_REVOCATION.level();
-      case PUT_CONFINED_USER, CONFINE_USER -> Feature.CONFINED_USERS.level();
-      case SET_PINS -> Feature.PINS.level();
-      case PUT_EXTENDED_USER, CHANGE_USER -> Feature.USER_CHANGES.level();
-      case SET_ZONE, PREFER_ZONES -> Feature.ZONES.level();
-      case SET_HEALING, PAUSE_HEALING, HEAL, END_HEALING -> Feature.HEALING.level();
-      case ADOPT_DEFAULTS, SET_JSON -> Feature.JSON.level();
-      default -> tag >= CHANGE_SPLIT ? Feature.SPLITS.level() : FeatureLevel.FIRST;
-    };
   }
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {

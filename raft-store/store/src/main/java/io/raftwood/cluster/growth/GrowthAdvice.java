@@ -1,6 +1,5 @@
 package io.raftwood.cluster.growth;
 
-import io.raftwood.level.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +23,6 @@ public record GrowthAdvice(Survey survey) {
   }
 
   private String remedy(SeenRequest request) {
-    if (survey.nodes().values().stream().anyMatch(node -> !node.crossings().isEmpty())) {
-      return "Give such keys a common hash tag ('raftwood admin hash-tags'), or raise the feature"
-          + " level to "
-          + Feature.PINS.level()
-          + ", from which databases 1 to 15 can be pinned";
-    }
     if (request.databases().equals(List.of(0))) {
       return "Database 0 cannot be pinned: move the application to another database, or give such"
           + " keys a common hash tag ('raftwood admin hash-tags'); then run"

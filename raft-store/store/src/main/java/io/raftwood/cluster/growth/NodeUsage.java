@@ -7,15 +7,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A node's reply to a growth survey: its disk usage and its cross-slot requests.
+ * A node's reply to a growth survey: its disk usage.
  *
- * @param freeBytes that it can add before it rejects writes; from 1.0.0, all that its disk has free
+ * @param freeBytes that it can add before it rejects writes
  * @param space the node's classification of its free space
  * @param replicas those of data groups
- * @param crossings of the cuts that it was asked about
  */
-public record NodeUsage(
-    long freeBytes, DiskSpace space, List<Replica> replicas, List<Crossing> crossings) {
+public record NodeUsage(long freeBytes, DiskSpace space, List<Replica> replicas) {
   private static final long WORKING_BYTES_MIN = 32 << 20;
   private static final long WORKING_BYTES_MAX = 1 << 30;
 
@@ -27,19 +25,20 @@ public record NodeUsage(
               f.count(Replica::slotEpoch, 0, Integer.MAX_VALUE),
               f.oneOf(Replica::state, List.of(State.values())),
               f.counter(Replica::sweptRows));
-  private static final Layout<Crossing> CROSSING =
-      f ->
-          new Crossing(f.u16(Crossing::cut), f.text(Crossing::command), f.counter(Crossing::count));
 
   public static final Layout<NodeUsage> LAYOUT =
       Layout.inFormat(
           1,
-          f ->
-              new NodeUsage(
-                  f.counter(NodeUsage::freeBytes),
-                  f.oneOf(NodeUsage::space, List.of(DiskSpace.values())),
-                  f.list(NodeUsage::replicas, REPLICA),
-                  f.list(NodeUsage::crossings, CROSSING)));
+          f -> {
+            NodeUsage usage =
+                new NodeUsage(
+                    f.counter(NodeUsage::freeBytes),
+                    f.oneOf(NodeUsage::space, List.of(DiskSpace.values())),
+                    f.list(NodeUsage::replicas, REPLICA));
+            // The format ends in a list that is always empty.
+            f.count(any -> 0, 0, 0);
+            return usage;
+          });
 
   /** What a replica is busy with. */
   public enum State {
@@ -60,12 +59,8 @@ public record NodeUsage(
   /** A replica, with the size of its tablet and the rows that its count or trim has examined. */
   public record Replica(String group, long bytes, int slotEpoch, State state, long sweptRows) {}
 
-  /** How many atomic requests of one kind had keys on both sides of {@code cut}. */
-  public record Crossing(int cut, String command, long count) {}
-
   public NodeUsage {
     replicas = List.copyOf(replicas);
-    crossings = List.copyOf(crossings);
   }
 
   /** Its replica of {@code group}, if it has one. */

@@ -115,8 +115,8 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
     }
     String time = observed.toDays() >= 2 ? observed.toDays() + " days" : observed.toHours() + " h";
     return Optional.of(
-        ("the split guard has recorded requests for %s, not %d days (it starts at feature"
-                + " level 7, and again when it is cleared): a split may break jobs that have not"
+        ("the split guard has recorded requests for %s, not %d days (it starts again when it is"
+                + " cleared): a split may break jobs that have not"
                 + " run in that time")
             .formatted(observed.toHours() == 0 ? "less than an hour" : time, WINDOW.toDays()));
   }

@@ -8,7 +8,6 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
  * @param nodes those that have responded, by name
  * @param leaders nodes by group
  * @param placed the groups whose configuration is as the map wants it
- * @param guard empty below feature level 7, where the nodes report their own counts
  * @param census empty unless there are pins, or splits are planned
  */
 public record Survey(
@@ -252,14 +250,6 @@ public record Survey(
   public List<SeenRequest> brokenAt(int cut) {
     SlotRule rule = map.sharding().rule();
 
-    List<SeenRequest> broken =
-        new ArrayList<>(guard.brokenAt(groupAt(cut), cut, rule, rule::pinOf));
-    Map<String, Long> counts = new TreeMap<>();
-    nodes.values().stream()
-        .flatMap(node -> node.crossings().stream())
-        .filter(crossing -> crossing.cut() == cut)
-        .forEach(crossing -> counts.merge(crossing.command(), crossing.count(), Long::sum));
-    counts.forEach((command, count) -> broken.add(new SeenRequest(command, List.of(0), count)));
-    return broken;
+    return guard.brokenAt(groupAt(cut), cut, rule, rule::pinOf);
   }
 }

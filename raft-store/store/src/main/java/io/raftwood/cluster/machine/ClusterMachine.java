@@ -59,11 +59,6 @@ public final class ClusterMachine implements Machine {
     return Family.CLUSTER.id();
   }
 
-  @Override
-  public int commandLevel(Bytes command) {
-    return ClusterCommandCodec.level(command);
-  }
-
   /** Comparing replicas and taking one out of service both rely on the cluster map. */
   @Override
   public boolean isMetered() {

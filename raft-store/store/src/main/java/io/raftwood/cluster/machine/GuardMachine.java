@@ -59,7 +59,7 @@ public final class GuardMachine extends MetaMachine<GuardMachine.Update> {
   record Update(int cleared, List<CutCounts> seen) {}
 
   public GuardMachine() {
-    super(Family.SPLIT_GUARD, Feature.SPLIT_GUARD, UPDATE);
+    super(Family.SPLIT_GUARD, UPDATE);
   }
 
   /** The command that adds what a node has counted. */
@@ -70,11 +70,6 @@ public final class GuardMachine extends MetaMachine<GuardMachine.Update> {
   /** The command that forgets the requests which used one of {@code databases}, a bit for each. */
   public static Command clear(int databases) {
     return Command.of(Family.SPLIT_GUARD.id(), UPDATE.encode(new Update(databases, List.of())));
-  }
-
-  @Override
-  public int queryLevel(Bytes query) {
-    return Feature.SPLIT_GUARD.level();
   }
 
   @Override

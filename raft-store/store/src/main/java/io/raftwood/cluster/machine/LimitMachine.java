@@ -5,7 +5,6 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
@@ -40,7 +39,7 @@ public final class LimitMachine extends MetaMachine<LimitMachine.Update> {
   record Update(int database, DatabaseLimit limit) {}
 
   public LimitMachine() {
-    super(Family.DATABASE_LIMIT, Feature.DATABASE_LIMITS, UPDATE);
+    super(Family.DATABASE_LIMIT, UPDATE);
   }
 
   public static Command set(int database, DatabaseLimit limit) {
@@ -61,7 +60,6 @@ public final class LimitMachine extends MetaMachine<LimitMachine.Update> {
     return Bytes.EMPTY;
   }
 
-  /** A node asks only its own replica, so this needs no feature level. */
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     if (!query.equals(QUERY.payload())) {

@@ -4,7 +4,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.SplitStep;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
@@ -66,8 +66,9 @@ final class SplitDriver {
     ClusterMap map = cluster.map().orElseThrow();
     for (HostedReplica hosted : replicas.hosted()) {
       RaftGroup replica = hosted.group();
+      // The steps are kernel commands, which a group takes even before it is raised.
       if (replica.leads()
-          && Feature.SPLITS.isEnabledAt(replica.level())
+          && replica.level() >= FeatureLevel.OLDEST_SERVED
           && !busy.contains(replica.group())) {
         try {
           drive(map, hosted);

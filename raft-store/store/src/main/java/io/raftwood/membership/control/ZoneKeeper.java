@@ -3,7 +3,6 @@ package io.raftwood.membership.control;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.placement.PlacementPlan;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.raft.Deadline;
 import java.time.Duration;
@@ -26,7 +25,7 @@ public final class ZoneKeeper {
   /** A founder that has not recorded a zone by then has none, or is down. */
   private static final Duration ZONES_PATIENCE = Duration.ofSeconds(20);
 
-  /** A node serves after so long in any case, and so stays ready when the level is raised. */
+  /** A node serves after so long in any case. */
   private static final Duration STARTING = Duration.ofMinutes(1);
 
   private final ControlLoops loops;
@@ -84,8 +83,7 @@ public final class ZoneKeeper {
   }
 
   private boolean isUnrecorded() {
-    return Feature.ZONES.isEnabledAt(groups.level().getAsInt())
-        && groups.directory().node(self).filter(node -> !node.zone().equals(zone)).isPresent();
+    return groups.directory().node(self).filter(node -> !node.zone().equals(zone)).isPresent();
   }
 
   /** Returns whether nothing is left to do. */

@@ -30,7 +30,7 @@ public record CensusTaker(ClusterDirectory directory, GroupClient client, Execut
   /** The executor's queue has no room for all groups of a large cluster. */
   private static final int AT_ONCE = 16;
 
-  /** Below the feature level of pins, all groups count as unavailable. */
+  /** A group that does not reply in time is listed as unavailable. */
   public CompletableFuture<Census> take() {
     ClusterMap map = directory.routingMap().orElseThrow(ClusterDirectory::noMember);
     int epoch = map.sharding().slotEpoch();

@@ -18,7 +18,6 @@ import io.raftwood.cluster.growth.PinPlan;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.raft.CutCounts;
@@ -108,29 +107,14 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
     return make(this::planCancel, deadline, REPETITIONS_MAX);
   }
 
-  @Override
-  public CompletableFuture<Survey> guard() {
-    return guardedMap().thenCompose(surveyor::survey);
-  }
-
   /** The nodes report first; otherwise their earlier counts would arrive after the clearing. */
   @Override
   public CompletableFuture<Survey> clearGuard(OptionalInt database) {
     int databases = database.isPresent() ? 1 << database.getAsInt() : CutCounts.Kind.ALL_DATABASES;
-    return guardedMap()
-        .thenCompose(surveyor::flushGuard)
+    return CompletableFuture.completedFuture(null)
+        .thenCompose(now -> surveyor.flushGuard(map()))
         .thenCompose(all -> surveyor.guard().clear(databases))
         .thenCompose(done -> look());
-  }
-
-  private CompletableFuture<ClusterMap> guardedMap() {
-    return surveyor.storesGuard()
-        ? CompletableFuture.completedFuture(null).thenApply(now -> map())
-        : CompletableFuture.failedFuture(
-            new PlanRefusedException(
-                "the split guard is stored from feature level "
-                    + Feature.SPLIT_GUARD.level()
-                    + " on: upgrade all nodes, then use admin level raise"));
   }
 
   private CompletableFuture<Planned> planGrowth(ClusterMap map, OptionalInt groups, boolean force) {
@@ -210,7 +194,7 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
               + parent.endSlot());
     }
     return surveyor
-        .survey(map, List.of(cut))
+        .survey(map, true)
         .thenApply(
             survey -> {
               GrowthPlanner.refuse(survey.absentNode().filter(why -> !force));
@@ -272,18 +256,7 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
   }
 
   private CompletableFuture<ClusterMap> newest(Deadline deadline) {
-    return meta.catchUp(deadline)
-        .thenApply(
-            done -> {
-              ClusterMap map = map();
-              if (!Feature.SPLITS.isEnabledAt(surveyor.level().getAsInt())) {
-                throw new PlanRefusedException(
-                    "splitting a group needs feature level "
-                        + Feature.SPLITS.level()
-                        + ": upgrade all nodes, then use admin level raise");
-              }
-              return map;
-            });
+    return meta.catchUp(deadline).thenApply(done -> map());
   }
 
   private ClusterMap map() {

@@ -3,7 +3,6 @@ package io.raftwood.membership.growth;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.machine.GuardMachine;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.CutCounts;
@@ -12,12 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Moves this node's {@link Crossings} into the meta group's split guard, and reads that. Below
- * {@link Feature#SPLIT_GUARD} they stay where they are. Thread-safe; nothing blocks.
+ * Moves this node's {@link Crossings} into the meta group's split guard, and reads that.
+ * Thread-safe; nothing blocks.
  */
 public final class GuardClient {
   /** How long counts may wait that forbid no further cut. */
@@ -32,13 +30,13 @@ public final class GuardClient {
 
   private final Crossings crossings;
   private final Meta meta;
-  private final IntSupplier level;
+
   private final LongSupplier nanoClock;
   private final List<CompletableFuture<?>> inFlight = new ArrayList<>();
   private long renewedNanos;
 
-  public GuardClient(Crossings crossings, Meta meta, IntSupplier level, LongSupplier nanoClock) {
-    this.level = level;
+  public GuardClient(Crossings crossings, Meta meta, LongSupplier nanoClock) {
+
     this.crossings = crossings;
     this.meta = meta;
     this.nanoClock = nanoClock;
@@ -48,8 +46,7 @@ public final class GuardClient {
   /** Sends the report that is due; about every 500 ms. */
   public synchronized void tick() {
     inFlight.removeIf(CompletableFuture::isDone);
-    if (nanoClock.getAsLong() - renewedNanos >= PERIOD.toNanos()
-        && Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt())) {
+    if (nanoClock.getAsLong() - renewedNanos >= PERIOD.toNanos()) {
       var unused = flush();
     } else if (inFlight.isEmpty()) {
       var unused = reportNews();
@@ -58,7 +55,7 @@ public final class GuardClient {
 
   /** Completes when the meta group knows all cuts that this node's requests forbid. */
   public synchronized CompletableFuture<Void> reportNews() {
-    if (crossings.hasNews() && Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt())) {
+    if (crossings.hasNews()) {
       report();
     }
     return CompletableFuture.allOf(inFlight.toArray(CompletableFuture<?>[]::new));

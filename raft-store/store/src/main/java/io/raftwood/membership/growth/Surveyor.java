@@ -2,21 +2,19 @@ package io.raftwood.membership.growth;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;
-import io.raftwood.raft.Slot;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,53 +24,51 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Asks all live nodes for their {@link NodeUsage}. Only on demand, so a cluster that does not grow
  * sends nothing. Thread-safe; nothing blocks.
  *
- * @param level the cluster's feature level
- * @param guard used from its feature level on; below it, each node reports its own counts
  * @param executor where surveys complete: planning is too much work for a network thread
  */
 public record Surveyor(
     GroupObserver groups,
     PeerTransport transport,
-    IntSupplier level,
     GuardClient guard,
     CensusTaker censuses,
     Executor executor) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final Layout<Integer> CUT = f -> f.count(Integer::longValue, 1, Slot.COUNT - 1);
-  private static final Layout<List<Integer>> CUTS =
-      Layout.inFormat(1, f -> f.list(cuts -> cuts, CUT, Slot.COUNT));
 
-  /** The service that replies to a survey with {@code usage} for the requested cuts. */
-  public static PeerService service(Function<List<Integer>, NodeUsage> usage) {
-    return request ->
-        CompletableFuture.completedFuture(
-            NodeUsage.LAYOUT.encode(usage.apply(CUTS.decode(request))));
+  /** Its format has a list, which is always empty. */
+  private static final Bytes REQUEST = Bytes.of(1, 0);
+
+  /** The service that replies to a survey with {@code usage}. */
+  public static PeerService service(Supplier<NodeUsage> usage) {
+    return request -> {
+      if (!request.equals(REQUEST)) {
+        throw new MalformedBytesException("a survey has no such request");
+      }
+      return CompletableFuture.completedFuture(NodeUsage.LAYOUT.encode(usage.get()));
+    };
   }
 
-  /** Surveys the cluster, including the requests that cross the cuts planned in {@code map}. */
+  /** Surveys the cluster for the splits that are planned in {@code map}. */
   CompletableFuture<Survey> survey(ClusterMap map) {
-    return survey(map, GrowthPath.of(map).splits().stream().map(GroupSplit::cut).toList());
+    return survey(map, !GrowthPath.of(map).splits().isEmpty());
   }
 
-  CompletableFuture<Survey> survey(ClusterMap map, List<Integer> cuts) {
-    Set<String> asked = Feature.SPLITS.isEnabledAt(level.getAsInt()) ? groups.live(map) : Set.of();
-    boolean stored = storesGuard();
-    CompletableFuture<SplitGuard> seen =
-        stored ? currentGuard(map) : CompletableFuture.completedFuture(SplitGuard.EMPTY);
+  /** Takes a census only where that matters: for a split, or with pins. */
+  CompletableFuture<Survey> survey(ClusterMap map, boolean splits) {
+    Set<String> live = groups.live(map);
+    CompletableFuture<SplitGuard> seen = currentGuard(map);
     CompletableFuture<Census> census =
-        stored && !(cuts.isEmpty() && map.sharding().rule().pins().isEmpty())
+        splits || !map.sharding().rule().pins().isEmpty()
             ? censuses.take()
             : CompletableFuture.completedFuture(new Census(map, List.of(), List.of()));
     List<NodeRecord> nodes =
-        map.nodes().stream().filter(node -> asked.contains(node.name())).toList();
-    return usages(transport, nodes, stored ? List.of() : cuts)
+        map.nodes().stream().filter(node -> live.contains(node.name())).toList();
+    return usages(transport, nodes)
         .thenCompose(
             usages ->
                 census.thenCombineAsync(
@@ -81,8 +77,8 @@ public record Surveyor(
 
   /** The usage of those {@code nodes} that reply, by name. */
   public static CompletableFuture<Map<String, NodeUsage>> usages(
-      PeerTransport transport, List<NodeRecord> nodes, List<Integer> cuts) {
-    return ask(transport, nodes, PeerMessageKind.USAGE, CUTS.encode(cuts), NodeUsage.LAYOUT);
+      PeerTransport transport, List<NodeRecord> nodes) {
+    return ask(transport, nodes, PeerMessageKind.USAGE, REQUEST, NodeUsage.LAYOUT);
   }
 
   /** The replies of {@code nodes}, by name; a node that fails to reply is missing. */
@@ -102,11 +98,6 @@ public record Surveyor(
                             .thenAccept(bytes -> replies.put(node.name(), reply.decode(bytes))))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> replies);
-  }
-
-  /** Whether the feature level lets the meta group store the split guard. */
-  boolean storesGuard() {
-    return Feature.SPLIT_GUARD.isEnabledAt(level.getAsInt());
   }
 
   /** Has all live nodes store their counts in the split guard; tells whether all did. */

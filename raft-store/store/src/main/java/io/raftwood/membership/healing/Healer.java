@@ -10,7 +10,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.concurrent.Futures;
-import io.raftwood.level.Feature;
+
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.HostedReplicas;
@@ -144,7 +144,7 @@ public final class Healer {
   /** Whether this node has founded a cluster that has not adopted its defaults yet. */
   public boolean awaitsDefault() {
     return groups.directory().map().filter(map -> !map.healing().decided()).isPresent()
-        && Feature.HEALING.isEnabledAt(groups.level().getAsInt())
+        
         && node.hasJustFounded().getAsBoolean();
   }
 

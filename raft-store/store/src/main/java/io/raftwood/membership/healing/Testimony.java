@@ -50,7 +50,7 @@ public record Testimony(Map<String, Boolean> hears, Map<String, NodeUsage> usage
       PeerTransport transport, List<NodeRecord> witnesses, String dead, long withinMillis) {
     Bytes question = QUESTION.encode(new Question(dead, withinMillis));
     return Surveyor.ask(transport, witnesses, PeerMessageKind.HEARD, question, REPLY)
-        .thenCombine(Surveyor.usages(transport, witnesses, List.of()), Testimony::new);
+        .thenCombine(Surveyor.usages(transport, witnesses), Testimony::new);
   }
 
   /** Why it does not show that all {@code witnesses} miss the node. */

@@ -7,8 +7,6 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.placement.Liveness;
 import io.raftwood.cluster.placement.MetaSeats;
 import io.raftwood.cluster.placement.PlacementPlanner;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
@@ -21,21 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Derives the state of the groups from fresh reports. Thread-safe; nothing blocks.
  *
- * @param level the feature level of the meta group
  * @param cacheEnabled this node's setting
  */
-public record GroupObserver(
-    ClusterDirectory directory, StatusBoard board, IntSupplier level, boolean cacheEnabled) {
+public record GroupObserver(ClusterDirectory directory, StatusBoard board, boolean cacheEnabled) {
   /** An observer for a node that changes no placement. */
   public GroupObserver(ClusterDirectory directory, StatusBoard board) {
-    this(directory, board, () -> FeatureLevel.FIRST, true);
+    this(directory, board, true);
   }
 
   /** The configuration of {@code group} as its leader reports it; empty if none does. */
@@ -87,8 +82,7 @@ public record GroupObserver(
 
   /** The other voters that {@code group} should get, if it is the meta group. */
   Optional<GroupPreference> seatsDue(ClusterMap map, String group) {
-    if (!group.equals(ClusterMap.META_GROUP)
-        || !Feature.CHOSEN_SEATS.isEnabledAt(level.getAsInt())) {
+    if (!group.equals(ClusterMap.META_GROUP)) {
       return Optional.empty();
     }
     Set<String> wanted = Set.copyOf(map.group(group).orElseThrow().voters());
@@ -169,8 +163,7 @@ public record GroupObserver(
         dormant.add(group.name());
       }
     }
-    boolean cacheOff =
-        !cacheEnabled && !dormant.isEmpty() && Feature.CHOSEN_SEATS.isEnabledAt(level.getAsInt());
+    boolean cacheOff = !cacheEnabled && !dormant.isEmpty();
     return new PlacementPlanner(map, new Liveness(live(map), committing, dormant, cacheOff));
   }
 

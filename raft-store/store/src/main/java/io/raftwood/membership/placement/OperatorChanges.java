@@ -20,7 +20,6 @@ import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.cluster.placement.ZoneRule;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
 import java.util.List;
@@ -347,9 +346,6 @@ public final class OperatorChanges {
 
     @Override
     public Wish preferZones(NodeChange.PreferZones change) {
-      if (!Feature.ZONES.isEnabledAt(groups.level().getAsInt())) {
-        throw new PlanRefusedException("zones need feature level " + Feature.ZONES.level());
-      }
       List<String> zones = change.zones().stream().distinct().toList();
       if (!rule.zones().containsAll(zones)
           || zones.size() > PlacementCommand.PreferZones.ZONES_MAX) {

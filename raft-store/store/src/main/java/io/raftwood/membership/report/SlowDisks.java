@@ -16,8 +16,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The nodes that say that their disks are slow. They do so in a message of its own, from a thread
- * that no disk holds up; a node that sends none has a fast disk, or an older build. Thread-safe; no
- * method blocks.
+ * that no disk holds up; a node that sends none has a fast disk. Thread-safe; no method blocks.
  */
 public final class SlowDisks implements PeerService {
   private static final Layout<Report> REPORT =

@@ -3,7 +3,6 @@ package io.raftwood.raft.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 
@@ -14,12 +13,12 @@ import io.raftwood.raft.Family;
  */
 public abstract class MetaMachine<C> implements Machine {
   private final Family family;
-  private final Feature feature;
+
   private final Layout<C> commands;
 
-  protected MetaMachine(Family family, Feature feature, Layout<C> commands) {
+  protected MetaMachine(Family family, Layout<C> commands) {
     this.family = family;
-    this.feature = feature;
+
     this.commands = commands;
   }
 
@@ -40,11 +39,6 @@ public abstract class MetaMachine<C> implements Machine {
   @Override
   public final int family() {
     return family.id();
-  }
-
-  @Override
-  public final int commandLevel(Bytes command) {
-    return feature.level();
   }
 
   /** Operators need these commands most while disks are full: to grow, to limit, to back up. */

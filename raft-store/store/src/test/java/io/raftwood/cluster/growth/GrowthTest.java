@@ -56,7 +56,7 @@ class GrowthTest {
   private final Map<String, Long> free = new HashMap<>();
   private final Map<String, NodeUsage.State> states = new HashMap<>();
   private final Set<String> moving = new HashSet<>();
-  private final List<NodeUsage.Crossing> crossings = new ArrayList<>();
+
   private final List<CutCounts> seen = new ArrayList<>();
   private final List<DatabaseUsage> usages = new ArrayList<>();
   private final List<String> silent = new ArrayList<>();
@@ -173,9 +173,8 @@ class GrowthTest {
     GrowthGoal goal = plan();
     apply(ChangeGrowth.of(map(), Optional.of(goal)));
 
-    crossings.add(new NodeUsage.Crossing(512, "MSET", 2));
-    assertBlocked("MSET (12)");
-    assertBlocked("raise the feature level to 7");
+    see("MSET", 512, 513, 0);
+    assertBlocked("MSET (1)");
     apply(ChangeGrowth.of(map(), Optional.of(new GrowthGoal(goal.targets(), true, true))));
     assertThat(GrowthStep.next(survey()).flatMap(GrowthStep::command)).isPresent();
     free.put("n2", 1000 * MIB);
@@ -401,7 +400,7 @@ class GrowthTest {
     Map<String, NodeUsage> nodes = new HashMap<>();
     free.forEach(
         (node, bytes) ->
-            nodes.put(node, new NodeUsage(bytes, DiskSpace.AMPLE, replicas(map, node), crossings)));
+            nodes.put(node, new NodeUsage(bytes, DiskSpace.AMPLE, replicas(map, node))));
     Map<String, String> leaders = new HashMap<>();
     map.dataGroups().forEach(group -> leaders.put(group.name(), group.voters().get(0)));
     Set<String> placed = new HashSet<>(leaders.keySet());

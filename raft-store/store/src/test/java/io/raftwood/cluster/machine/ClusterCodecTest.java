@@ -162,7 +162,7 @@ class ClusterCodecTest {
   }
 
   @Test
-  void aUsersDatabasesNeedLevel7() {
+  void aUsersDatabasesHaveFormatsOfLevel7() {
     DatabaseSet databases = DatabaseSet.of(1, 15);
     String password = "e807" + "0f".repeat(16) + "f0".repeat(32);
     Users users =
@@ -199,7 +199,6 @@ class ClusterCodecTest {
                   ClusterCommandCodec::decode,
                   ClusterCommandCodec::encode);
               assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
-              assertThat(ClusterCommandCodec.level(Bytes.fromHex(hex))).isEqualTo(7);
             });
   }
 
@@ -237,7 +236,6 @@ class ClusterCodecTest {
             (hex, command) -> {
               assertThat(ClusterCommandCodec.decode(Bytes.fromHex(hex))).isEqualTo(command);
               assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
-              assertThat(ClusterCommandCodec.level(Bytes.fromHex(hex))).isEqualTo(8);
             });
   }
 

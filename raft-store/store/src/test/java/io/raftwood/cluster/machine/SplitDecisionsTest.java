@@ -147,8 +147,6 @@ class SplitDecisionsTest {
   @Test
   void aPinHoldsBackOnlyTheKeysThatChangeTheirGroup() {
     ClusterCommand pin = new ShardingCommand.SetPins(Map.of(3, 700), Set.of());
-    assertThat(ClusterCommandCodec.level(ClusterCommandCodec.encode(pin)))
-        .isEqualTo(Feature.PINS.level());
     apply(pin);
     apply(new ShardingCommand.RuleChecked(1, ""));
     assertThat(apply(pin)).isEqualTo(new ClusterResult.Accepted(map().epoch(), false));

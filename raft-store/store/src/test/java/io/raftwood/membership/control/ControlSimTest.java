@@ -3,8 +3,6 @@ package io.raftwood.membership.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.Seeds;
-import io.raftwood.level.Feature;
-import io.raftwood.level.FeatureLevel;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -74,39 +72,34 @@ class ControlSimTest {
   }
 
   @Test
-  void itFindsThatSeatsByTheListOfNodesMakeMetaDependOnANewNode() {
-    assertFound("would depend on a node without data", Feature.CHOSEN_SEATS.level() - 1, Set.of());
-    assertFound("dead end: waits for remove --wait", Feature.CHOSEN_SEATS.level() - 1, Set.of());
+  void itFindsThatAnEarlySeatMakesMetaDependOnANewNode() {
+    assertFound("would depend on a node without data", Scenario.Defect.SEATS_AT_ONCE);
+  }
+
+  @Test
+  void itFindsThatSeatsWhichStayBlockARemoval() {
+    assertFound("dead end: waits for remove --wait", Scenario.Defect.SEATS_STAY);
   }
 
   @Test
   void itFindsThatACacheWhichIsSwitchedOffBlocksADrain() {
-    assertFound(
-        "dead end: waits for drain --wait",
-        FeatureLevel.NEWEST,
-        Set.of(Scenario.Defect.CACHE_ALWAYS_COUNTS));
+    assertFound("dead end: waits for drain --wait", Scenario.Defect.CACHE_ALWAYS_COUNTS);
   }
 
   @Test
   void itFindsThatACacheWithLostVotersCannotBeReset() {
-    assertFound(
-        "dead end: waits for cache reset",
-        FeatureLevel.NEWEST,
-        Set.of(Scenario.Defect.NO_LOST_OPTION));
+    assertFound("dead end: waits for cache reset", Scenario.Defect.NO_LOST_OPTION);
   }
 
   @Test
   void itFindsAStepThatLosesAQuorum() {
-    assertFound(
-        "which have no live majority",
-        FeatureLevel.NEWEST,
-        Set.of(Scenario.Defect.DROPS_LIVE_VOTER));
+    assertFound("which have no live majority", Scenario.Defect.DROPS_LIVE_VOTER);
   }
 
-  private static void assertFound(String failure, int level, Set<Scenario.Defect> defects) {
+  private static void assertFound(String failure, Scenario.Defect defect) {
     assertThat(
             LongStream.rangeClosed(1, CONTROL_SEEDS)
-                .mapToObj(seed -> Run.of(new Scenario(seed, level, defects)))
+                .mapToObj(seed -> Run.of(new Scenario(seed, Set.of(defect))))
                 .anyMatch(run -> run.failure().orElse("").contains(failure)))
         .as("a run that fails with '%s'", failure)
         .isTrue();

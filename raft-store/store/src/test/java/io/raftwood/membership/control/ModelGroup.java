@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupControl;
@@ -214,7 +215,7 @@ final class ModelGroup {
       ClusterMachine machine = new ClusterMachine();
       Bytes result =
           machine.apply(
-              new ApplyContext(batch, log.size(), 0, world.scenario.level()), command.payload());
+              new ApplyContext(batch, log.size(), 0, FeatureLevel.NEWEST), command.payload());
       rows.commit(batch);
       Bytes map = machine.query(new QueryContext(rows, 0), ClusterMachine.mapQuery().payload());
       return new Applied(

@@ -11,6 +11,7 @@ import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.machine.RuleCheck;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.VirtualNetwork;
 import io.raftwood.membership.growth.CensusTaker;
 import io.raftwood.membership.growth.GuardClient;
@@ -60,7 +61,7 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
         new MembershipSteps(() -> Optional.of(world.formed.clusterId()), process::hosted));
     network.listen(node.raft, PeerMessageKind.HELLO, request -> hello());
     network.listen(node.raft, PeerMessageKind.HEARD, Testimony.service(process.groups.board()));
-    network.listen(node.raft, PeerMessageKind.USAGE, Surveyor.service(cuts -> process.usage()));
+    network.listen(node.raft, PeerMessageKind.USAGE, Surveyor.service(process::usage));
     network.listen(
         node.raft,
         PeerMessageKind.GUARD_FLUSH,
@@ -82,8 +83,7 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
     return new Surveyor(
         process.groups,
         this,
-        this::level,
-        new GuardClient(process.directory.crossings(), this, this::level, world::nanos),
+        new GuardClient(process.directory.crossings(), this, world::nanos),
         new CensusTaker(process.directory, this, Runnable::run),
         Runnable::run);
   }
@@ -105,11 +105,17 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
   }
 
   private MembershipStepRequest planted(MembershipStepRequest request) {
+    List<PeerId> voters = new ArrayList<>(request.expected().voters());
+    if (world.scenario.has(Scenario.Defect.SEATS_AT_ONCE)
+        && request.group().equals(ClusterMap.META_GROUP)
+        && request.step() instanceof MembershipStep.AddLearner add) {
+      voters.add(add.peer());
+      return changing(request, voters);
+    }
     if (!world.scenario.has(Scenario.Defect.DROPS_LIVE_VOTER)
         || !(request.step() instanceof MembershipStep.ChangeVoters change)) {
       return request;
     }
-    List<PeerId> voters = new ArrayList<>(request.expected().voters());
     voters.stream()
         .filter(world.groups.get(request.group()).running::containsKey)
         .findFirst()
@@ -117,6 +123,11 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
     change.voters().stream()
         .filter(peer -> !request.expected().voters().contains(peer))
         .forEach(voters::add);
+    return changing(request, voters);
+  }
+
+  private static MembershipStepRequest changing(
+      MembershipStepRequest request, List<PeerId> voters) {
     return new MembershipStepRequest(
         request.clusterId(),
         request.group(),
@@ -226,7 +237,7 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
 
   @Override
   public int level() {
-    return world.scenario.level();
+    return FeatureLevel.NEWEST;
   }
 
   @Override

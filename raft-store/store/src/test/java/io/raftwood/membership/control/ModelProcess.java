@@ -6,8 +6,10 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.CacheRosterCommand;
+import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
+import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.membership.growth.GrowthExecutor;
 import io.raftwood.membership.join.HelloRequest;
@@ -56,7 +58,6 @@ final class ModelProcess implements HostedReplicas {
         new GroupObserver(
             directory,
             new StatusBoard(world::nanos),
-            world.scenario::level,
             cacheEnabled || world.scenario.has(Scenario.Defect.CACHE_ALWAYS_COUNTS));
     ports = new ModelPorts(world, node, this);
     loops =
@@ -318,8 +319,16 @@ final class ModelProcess implements HostedReplicas {
             .map(group -> running.get(group.name()))
             .filter(Objects::nonNull)
             .map(ModelReplica::usage)
-            .toList(),
-        List.of());
+            .toList());
+  }
+
+  @Override
+  public void tellMeta(ClusterCommand command) {
+    if (!world.scenario.has(Scenario.Defect.SEATS_STAY)
+        || !(command instanceof PlacementCommand.ChangePlacement change)
+        || change.groups().stream().noneMatch(wish -> wish.group().equals(ClusterMap.META_GROUP))) {
+      HostedReplicas.super.tellMeta(command);
+    }
   }
 
   @Override

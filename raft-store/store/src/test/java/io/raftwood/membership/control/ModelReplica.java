@@ -1,6 +1,7 @@
 package io.raftwood.membership.control;
 
 import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -74,7 +75,7 @@ final class ModelReplica implements RaftGroup, GroupControl {
 
   @Override
   public int level() {
-    return world.scenario.level();
+    return FeatureLevel.NEWEST;
   }
 
   @Override

@@ -1,17 +1,19 @@
 package io.raftwood.membership.control;
 
-import io.raftwood.level.FeatureLevel;
 import java.util.Set;
 
 /**
  * What a run is given; all else follows from its seed.
  *
- * @param level the cluster's feature level
  * @param defects for negative controls
  */
-record Scenario(long seed, int level, Set<Defect> defects) {
+record Scenario(long seed, Set<Defect> defects) {
   /** A remedy that is taken out, or a fault that is planted. */
   enum Defect {
+    /** A new node votes in the meta group at once, whoever else is down. */
+    SEATS_AT_ONCE,
+    /** The voters of the meta group are not chosen anew when nodes come, go or fail. */
+    SEATS_STAY,
     /** Planners do not know that the cache is switched off. */
     CACHE_ALWAYS_COUNTS,
     /** The operator cannot name the cache's lost voters. */
@@ -21,7 +23,7 @@ record Scenario(long seed, int level, Set<Defect> defects) {
   }
 
   static Scenario of(long seed) {
-    return new Scenario(seed, FeatureLevel.NEWEST, Set.of());
+    return new Scenario(seed, Set.of());
   }
 
   boolean has(Defect defect) {

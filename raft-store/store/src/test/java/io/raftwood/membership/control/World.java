@@ -8,7 +8,6 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.VirtualNetwork;
 import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.peer.NodeAddress;
@@ -58,8 +57,8 @@ final class World {
     formed = InitialPlacement.of(formation);
     preferLeader = random.nextInt(4) == 0;
     cacheEnabled = random.nextInt(5) > 0;
-    zoned = random.nextBoolean() && Feature.ZONES.isEnabledAt(scenario.level());
-    healing = random.nextBoolean() && Feature.HEALING.isEnabledAt(scenario.level());
+    zoned = random.nextBoolean();
+    healing = random.nextBoolean();
     note("forms on %d nodes, cache %s", formed.nodes().size(), cacheEnabled ? "on" : "off");
     for (GroupRecord group : formed.begunGroups()) {
       GroupPlacement placement = GroupPlacement.wanted(formed, group);

@@ -8,6 +8,7 @@ import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.CutCounts;
@@ -33,9 +34,8 @@ class GuardClientTest implements GuardClient.Meta {
   private final GuardMachine machine = new GuardMachine();
   private final Crossings crossings = new Crossings(() -> RULE);
   private Duration now = Duration.ofDays(20_000).plusMinutes(59);
-  private int level = Feature.SPLIT_GUARD.level();
-  private final GuardClient client =
-      new GuardClient(crossings, this, () -> level, () -> now.toNanos());
+
+  private final GuardClient client = new GuardClient(crossings, this, () -> now.toNanos());
   private boolean available = true;
   private int writes;
 
@@ -71,13 +71,9 @@ class GuardClientTest implements GuardClient.Meta {
   }
 
   @Test
-  void countsWaitForTheFeatureLevelAndForALeader() {
-    level--;
+  void countsWaitForALeader() {
     crossings.count("mset", span(0, 10, 30));
-    now = now.plusDays(1);
-    client.tick();
-    assertThat(writes).isZero();
-    level++;
+
     available = false;
     assertThat(client.flush()).isCompletedExceptionally();
     available = true;
@@ -142,7 +138,7 @@ class GuardClientTest implements GuardClient.Meta {
 
   private void apply(Consumer<ApplyContext> entry) {
     OverlayBatch batch = new OverlayBatch(rows);
-    entry.accept(new ApplyContext(batch, ++writes, now.toMillis(), level));
+    entry.accept(new ApplyContext(batch, ++writes, now.toMillis(), FeatureLevel.NEWEST));
     rows.commit(batch);
   }
 

@@ -19,10 +19,7 @@ public record GuardHandler(ClusterAdmin admin) {
   public List<Route> routes() {
     return List.of(
         Route.only(
-            "GET",
-            "admin/guard",
-            OutcomeGroup.ADMIN,
-            call -> respond(call, admin.growth().guard())),
+            "GET", "admin/guard", OutcomeGroup.ADMIN, call -> respond(call, admin.growth().look())),
         Route.only(
             "POST",
             "admin/guard/clear",

@@ -45,7 +45,7 @@ public final class TimeHandler {
         group.group(),
         Optional.of(group.failure()).filter(why -> !why.isEmpty()),
         known.map(GroupTime::lagMillis),
-        count.flatMap(one -> one.leadMillis().stream().boxed().findAny()),
+        count.map(GroupTime::leadMillis),
         count.map(GroupTime::ending),
         count.map(GroupTime::endingExact));
   }
