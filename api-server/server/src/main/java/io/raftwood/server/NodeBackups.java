@@ -14,7 +14,6 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.redis.machine.UndeliveredElements;
-import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.storage.StorageSnapshot;
@@ -31,8 +30,8 @@ record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
     implements BackupViews.Source, WriteHolds.Replicas {
   private static final int ID_BYTES = 16;
 
-  /** Creates the views of the replicas; {@code membership} runs their periodic task. */
-  BackupViews views(NodeMembership membership, PrometheusRegistry registry) {
+  /** Creates the views of the replicas. */
+  BackupViews views(PrometheusRegistry registry) {
     SecureRandom random = new SecureRandom();
     BackupViews views =
         new BackupViews(this, GroupMachines.ARCHIVES, () -> id(random), System::nanoTime);
@@ -46,7 +45,7 @@ record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
         .help("Bytes of records and trees read here by backups and exports.")
         .callback(callback -> callback.call(views.bytesRead()))
         .register(registry);
-    membership.alsoTick(views::tick);
+
     return views;
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
+import io.raftwood.redis.store.LibraryRepair;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.PasswordSurvey;
 import io.raftwood.server.assembly.RedisHost;
@@ -51,6 +52,7 @@ final class NodeRedis {
   private final SentinelPort sentinel;
   private final ClusterPort cluster;
   private final LimitGate limits;
+  private final LibraryRepair libraries;
 
   /** How requests reach the groups, and their events come back. */
   record DataPath(LimitGate limits, RequestRouter router, EventFeed events) {}
@@ -85,11 +87,7 @@ final class NodeRedis {
     node.runtime.serve(PeerMessageKind.WAITS, blocking);
     registerMetrics();
     survey(http.shared().access().check().oldPasswords());
-    node.membership.alsoTick(endpoint.clients()::reviewUsers);
-    node.membership.alsoTick(service.libraryRepair(node.longQueries)::tick);
-    node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(pubSub));
-    node.membership.alsoTick(
-        () -> endpoint.context().metrics().statistics().sample(System.nanoTime()));
+    libraries = service.libraryRepair(node.longQueries);
     endpoint.serveSync(
         new ClusterRdb(
             node.runtime.transport(),
@@ -99,6 +97,14 @@ final class NodeRedis {
             config.node().dataDir(),
             node.disks.space()::spareBytes));
     http.serveRedis(new RedisGateway(endpoint));
+  }
+
+  /** About every 500 ms; does not block. */
+  void tick() {
+    endpoint.clients().reviewUsers();
+    libraries.tick();
+    node.subscriptions.closeIfCutOff(pubSub);
+    endpoint.context().metrics().statistics().sample(System.nanoTime());
   }
 
   private void survey(OldPasswords passwords) {

@@ -5,8 +5,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.control.ControlLoops;
-import io.raftwood.membership.control.RuleDriver;
+import io.raftwood.membership.growth.CensusTaker;
 import io.raftwood.membership.growth.GuardClient;
+import io.raftwood.membership.growth.Surveyor;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.StoredLocalNode;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -22,16 +23,18 @@ import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.admin.HealingAudit;
 import io.raftwood.server.cache.CacheMembership;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
 import io.raftwood.server.disk.DiskGuards;
 import io.raftwood.server.disk.DiskProbe;
 import io.raftwood.server.disk.StallGuard;
+import io.raftwood.server.growth.GrowthMetrics;
+import io.raftwood.server.growth.LocalUsage;
 import io.raftwood.server.member.NodeLevels;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.NodeSubscriptions;
-import io.raftwood.server.member.SnapshotEntries;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.ReplicaHost;
@@ -137,8 +140,7 @@ final class NodeReplication implements AutoCloseable {
             () -> membership.meta().users().confirmed());
     runtime.identify(new StoredLocalNode(data, cluster));
     membership.serve(levels.newcomers());
-    membership.alsoTick(levels::tick);
-    membership.alsoTick(lag::tick);
+
     membership.figures(disk::figures);
     if (config.raft().cliRpc()) {
       runtime.serveCli(membership.peerChanges());
@@ -148,10 +150,7 @@ final class NodeReplication implements AutoCloseable {
 
   private static NodeMembership.Wishes wishes(ServerConfig config) {
     return new NodeMembership.Wishes(
-        ConfigTranslation.plan(config),
-        config.cluster().foundingWait(),
-        new ControlLoops.Settings(config.raft().preferLeader(), config.raft().electionTimeout()),
-        config.cache().enabled());
+        ConfigTranslation.plan(config), config.cluster().foundingWait(), config.cache().enabled());
   }
 
   /** Routes this node's requests, and serves those that other nodes forward. */
@@ -160,20 +159,14 @@ final class NodeReplication implements AutoCloseable {
     runtime.serve(
         PeerMessageKind.FORWARD,
         new ForwardService(here, QueryCost::isLong, longQueries, runtime.peerThreads()));
-    RequestRouter router =
-        new RequestRouter(
-            new DirectoryLocator(config.node().name(), cluster, board),
-            replicas,
-            runtime.transport(),
-            runtime.ticker(),
-            ConfigTranslation.staleAfter(config),
-            ConfigTranslation.leaderSilence(config),
-            levels.rules(query -> !QueryCost.isLong(query)));
-    membership.alsoTick(new SnapshotEntries(replicas, router, runtime.ticker())::tick);
-    boolean strict = config.hustdb().strict();
-    new RuleDriver(cluster, replicas, membership.meta(), router::read, longQueries, levels, strict)
-        .start(membership::alsoTick, runtime.ticker());
-    return router;
+    return new RequestRouter(
+        new DirectoryLocator(config.node().name(), cluster, board),
+        replicas,
+        runtime.transport(),
+        runtime.ticker(),
+        ConfigTranslation.staleAfter(config),
+        ConfigTranslation.leaderSilence(config),
+        levels.rules(query -> !QueryCost.isLong(query)));
   }
 
   private boolean leads(String group) {
@@ -185,10 +178,34 @@ final class NodeReplication implements AutoCloseable {
     GuardClient guard =
         new GuardClient(
             cluster.crossings(), new GuardRoute(router, runtime.peerThreads()), System::nanoTime);
-    membership.alsoTick(guard::tick);
     runtime.serve(
         PeerMessageKind.GUARD_FLUSH, request -> guard.flush().thenApply(done -> Bytes.EMPTY));
     return guard;
+  }
+
+  /** The control loops, on this node's ports. They start once it is a member. */
+  ControlLoops loops(ServerConfig config, RequestRouter router, GuardClient guard) {
+    var censuses = new CensusTaker(cluster, router, longQueries);
+    ControlLoops loops =
+        new ControlLoops(
+            new Surveyor(membership.observer(), runtime.transport(), guard, censuses, longQueries),
+            replicas,
+            membership.meta(),
+            router::read,
+            new HealingAudit(),
+            new ControlLoops.Host(
+                levels, System::nanoTime, System::currentTimeMillis, runtime.ticker()),
+            new ControlLoops.Settings(
+                config.node().name(),
+                config.node().zone(),
+                config.hustdb().strict(),
+                config.raft().preferLeader(),
+                config.raft().electionTimeout()));
+    var local =
+        new LocalUsage(cluster, replicas, disks.space()::figures, disks.space()::spareBytes);
+    runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
+    new GrowthMetrics(cluster, local, loops.growth()::isBlocked).register(registry);
+    return loops;
   }
 
   /** Ends the background tasks, which would otherwise start replicas again. */

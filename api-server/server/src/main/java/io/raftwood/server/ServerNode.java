@@ -10,6 +10,7 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
+import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.growth.GuardClient;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.peer.PeerMessageKind;
@@ -19,7 +20,6 @@ import io.raftwood.redis.store.LibrarySpread;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.DivergenceAlarms;
-import io.raftwood.server.admin.NodeAdmin;
 import io.raftwood.server.admin.NodeMetrics;
 import io.raftwood.server.admin.ProcessControls;
 import io.raftwood.server.cache.CacheGroupClient;
@@ -33,6 +33,7 @@ import io.raftwood.server.history.Replays;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.member.SnapshotEntries;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
@@ -87,6 +88,10 @@ public final class ServerNode implements AutoCloseable {
   private final NodeFailover failover;
   private final NodeRedis redis;
   private final Duration drainDelay;
+  private final ControlLoops loops;
+
+  /** What a member does twice a second, besides its control loops. */
+  private final List<Runnable> periodic;
 
   /**
    * Opens what the node needs; nothing is served yet.
@@ -107,16 +112,17 @@ public final class ServerNode implements AutoCloseable {
             config, node.cluster, node.board, node.runtime, node.replicas, node.longQueries);
     guard = node.guard(router);
     eviction = new NodeEviction(config, node.cluster, node.replicas, node.runtime);
-    AdminAssembly assembly = new AdminAssembly(config, node, router, guard, eviction);
-    assembly.registerMetrics(feeds);
-    DivergenceAlarms alarms = new DivergenceAlarms(node.cluster, System::nanoTime, node.registry);
-    backups = new NodeBackups(node.replicas, node.cluster).views(node.membership, node.registry);
+    loops = node.loops(config, router, guard);
+    new ComponentMetrics(node, router, eviction, feeds).register();
+    backups = new NodeBackups(node.replicas, node.cluster).views(node.registry);
     Replays replays = new Replays(node.replicas, node.tablets, backups, NodeBackups::whole);
     archives = new NodeHistory(config.history(), node.replicas, replays, node.disks.space());
-    NodeAdmin admin =
-        assembly.admin(new ProcessControls(loaded, identity), warmUp, alarms, archives);
+    var readiness = new NodeReadiness(config, node, loops, warmUp);
+    var controls = new ProcessControls(loaded, identity);
+    var admin = new NodeAdmin(node, loops, router, readiness, controls, eviction, archives);
+    NodeMetrics.register(admin, node.registry);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));
-    Stores stores = stores(router, alarms);
+    Stores stores = stores(router, admin.divergence);
     node.runtime.serve(
         PeerMessageKind.BACKUP_VIEWS, new ViewService(stores.backups(), node.longQueries));
     http = new HttpEndpoint(ConfigTranslation.http(config, identity), stores, admin, node.registry);
@@ -132,6 +138,15 @@ public final class ServerNode implements AutoCloseable {
             http,
             failover);
     handover = new LeadershipHandover(node.replicas, node.board, failover.election::isStopping);
+    periodic =
+        List.of(
+            node.levels::tick,
+            node.lag::tick,
+            new SnapshotEntries(node.replicas, router, node.runtime.ticker())::tick,
+            guard::tick,
+            backups::tick,
+            admin::tick,
+            redis::tick);
   }
 
   private Stores stores(RequestRouter router, DivergenceAlarms alarms) {
@@ -179,7 +194,7 @@ public final class ServerNode implements AutoCloseable {
     return node.membership
         .join()
         .thenCompose(node.levels.floor()::passed)
-        .thenCompose(node.membership::entered)
+        .thenCompose(outcome -> node.membership.entered(outcome, loops, periodic))
         .thenApply(node.cache::entered);
   }
 

@@ -78,12 +78,12 @@ public final class DivergenceAlarms implements DivergenceListener {
   }
 
   /** Clears the alarms of {@code group} up to {@code index}, at which its replicas were equal. */
-  void equal(String group, long index) {
+  public void equal(String group, long index) {
     open.values().removeIf(alarm -> alarm.group().equals(group) && alarm.index() <= index);
   }
 
   /** One alarm for each group and pair of nodes. */
-  List<Alarm> alarms() {
+  public List<Alarm> alarms() {
     if (open.isEmpty()) {
       return List.of();
     }

@@ -37,7 +37,7 @@ public record NodeAlarms(
     BooleanSupplier cacheExpected,
     Supplier<Optional<String>> history) {
   /** The current alarms, given the health of all {@code nodes}. */
-  List<Alarm> alarms(List<NodeHealth> nodes) {
+  public List<Alarm> alarms(List<NodeHealth> nodes) {
     List<Alarm> alarms = new ArrayList<>();
     for (NodeHealth node : nodes) {
       boolean here = node.node().equals(self);

@@ -4,7 +4,7 @@ import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cache.machine.CacheMachine;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.membership.control.RuleDriver;
+import io.raftwood.membership.control.MetaLevel;
 import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
@@ -37,7 +37,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** The cluster's feature level as this node knows it, and this node's part in raising it. */
-public final class NodeLevels implements RuleDriver.Levels {
+public final class NodeLevels implements MetaLevel {
   /** How long to wait for a new cluster's first raise; one that takes longer is blocked. */
   private static final Duration BEGINNING = Duration.ofSeconds(15);
 
@@ -141,7 +141,7 @@ public final class NodeLevels implements RuleDriver.Levels {
   }
 
   @Override
-  public boolean hasJustFounded(int level) {
+  public boolean hasJustFounded() {
     NodeIdentity self = data.current();
     long overdueNanos = begun.map(end -> System.nanoTime() - end.nanoTime()).orElse(0L);
     return self.starts() == 1
@@ -149,8 +149,7 @@ public final class NodeLevels implements RuleDriver.Levels {
             .flatMap(formation -> formation.member(self.name()))
             .filter(member -> member.incarnation().equals(self.incarnation()))
             .isPresent()
-        && level <= FeatureLevel.NEWEST
-        && overdueNanos <= (level() >= level ? FOUNDING.toNanos() : 0);
+        && overdueNanos <= (isServed() ? FOUNDING.toNanos() : 0);
   }
 
   private int highest() {
@@ -189,7 +188,7 @@ public final class NodeLevels implements RuleDriver.Levels {
     return new LevelRules(gate, isShort, level, expected);
   }
 
-  @Override
+  /** The cluster's level, or the higher one that a node which has just started expects. */
   public int likelyLevel() {
     return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
   }

@@ -1,7 +1,5 @@
 package io.raftwood.server.member;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
@@ -12,18 +10,12 @@ import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.check.SnapshotService;
 import io.raftwood.membership.check.StateHashService;
 import io.raftwood.membership.control.ControlLoops;
-import io.raftwood.membership.growth.CensusTaker;
-import io.raftwood.membership.growth.GrowthExecutor;
-import io.raftwood.membership.growth.GrowthRequests;
-import io.raftwood.membership.growth.GuardClient;
-import io.raftwood.membership.growth.Surveyor;
 import io.raftwood.membership.healing.Testimony;
 import io.raftwood.membership.join.ClusterHandshake;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.HelloRequest;
 import io.raftwood.membership.join.HelloService;
 import io.raftwood.membership.join.JoinOutcome;
-import io.raftwood.membership.join.MapCatchUp;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.join.RemovalWatch;
 import io.raftwood.membership.join.StartRecorder;
@@ -44,12 +36,9 @@ import io.raftwood.membership.report.ReportService;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.PeerChanges;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.server.growth.GrowthMetrics;
-import io.raftwood.server.growth.LocalUsage;
 import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
@@ -61,9 +50,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +62,7 @@ public final class NodeMembership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
   private static final long TICK_MILLIS = ControlLoops.TICK_MILLIS;
   private static final long RECORDER_TICK_MILLIS = 100;
-  private static final long RETIREMENT_TICK_MILLIS = 2_000;
+
   private static final int NONCE_BYTES = 8;
   private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(5);
   private static final Duration CLI_PATIENCE = Duration.ofSeconds(60);
@@ -90,7 +76,7 @@ public final class NodeMembership implements AutoCloseable {
   private final NodeExits endings;
   private final MetaGroupAccess meta;
   private final LifecycleThread lifecycle = new LifecycleThread("replica-lifecycle");
-  private final List<Runnable> watches = new CopyOnWriteArrayList<>();
+
   private final NodeTasks tasks;
   private volatile Supplier<NodeStats> figures = () -> NodeStats.UNKNOWN;
   private volatile boolean startRecorded;
@@ -128,11 +114,7 @@ public final class NodeMembership implements AutoCloseable {
    * @param plan for forming a new cluster
    * @param foundingWait for a call of another cluster, before this node founds one alone
    */
-  public record Wishes(
-      FormationPlan plan,
-      Duration foundingWait,
-      ControlLoops.Settings control,
-      boolean cacheEnabled) {}
+  public record Wishes(FormationPlan plan, Duration foundingWait, boolean cacheEnabled) {}
 
   /** Sets the source of the reports' node statistics; to be called before {@link #entered}. */
   public void figures(Supplier<NodeStats> told) {
@@ -141,30 +123,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Executes operators' changes of nodes and placement. */
   public OperatorChanges changes() {
-    return loops().changes();
-  }
-
-  /** Has this node take part in growth; to be called before the runtime starts. */
-  public GrowthAdmin growth(
-      GroupClient groups,
-      GuardClient guard,
-      LongSupplier spareBytes,
-      Executor planning,
-      PrometheusRegistry registry) {
-    LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get(), spareBytes);
-    Surveyor surveyor =
-        new Surveyor(
-            observer(),
-            runtime.transport(),
-            guard,
-            new CensusTaker(cluster, groups, planning),
-            planning);
-    GrowthExecutor executor =
-        new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);
-    runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
-    alsoTick(executor::tick);
-    new GrowthMetrics(cluster, local, executor::isBlocked).register(registry);
-    return new GrowthRequests(cluster, surveyor, meta);
+    return OperatorChanges.of(observer(), meta, runtime.transport());
   }
 
   /** Executes the group changes that clients of JRaft's {@code CliService} request. */
@@ -172,23 +131,13 @@ public final class NodeMembership implements AutoCloseable {
     return new PeerChangeRequests(cluster, observer(), changes(), runtime.ticker(), CLI_PATIENCE);
   }
 
-  private GroupObserver observer() {
+  /** The state of the groups, by this node's map and reports. */
+  public GroupObserver observer() {
     return new GroupObserver(cluster, board, wishes.cacheEnabled());
-  }
-
-  /** The control loops, and the ports through which they reach this node. */
-  public ControlLoops loops() {
-    return new ControlLoops(
-        observer(), replicas, meta, runtime.transport(), System::nanoTime, wishes.control());
   }
 
   public MetaGroupAccess meta() {
     return meta;
-  }
-
-  /** Once this node is a member, runs {@code task} after each report; it must not block. */
-  public void alsoTick(Runnable task) {
-    watches.add(task);
   }
 
   /**
@@ -230,15 +179,21 @@ public final class NodeMembership implements AutoCloseable {
         new ReportService(this::clusterId, board));
   }
 
-  /** Starts the replicas of a member; completes with the same outcome once they run. */
-  public CompletableFuture<JoinOutcome> entered(JoinOutcome outcome) {
+  /**
+   * Starts the replicas of a member; completes with the same outcome once they run.
+   *
+   * @param periodic tasks that run twice a second from then on; they must not block
+   */
+  public CompletableFuture<JoinOutcome> entered(
+      JoinOutcome outcome, ControlLoops loops, List<Runnable> periodic) {
     if (!(outcome instanceof JoinOutcome.Joined member)) {
       return CompletableFuture.completedFuture(outcome);
     }
-    return CompletableFuture.supplyAsync(() -> enter(member), lifecycle);
+    return CompletableFuture.supplyAsync(() -> enter(member, loops, periodic), lifecycle);
   }
 
-  private JoinOutcome enter(JoinOutcome.Joined member) {
+  private JoinOutcome enter(
+      JoinOutcome.Joined member, ControlLoops loops, List<Runnable> periodic) {
     NodeIdentity self = member.identity();
     LOG.info(
         "node '{}' is a member of cluster {} (index {}, start {})",
@@ -270,30 +225,21 @@ public final class NodeMembership implements AutoCloseable {
         new CopyReportSender(self.name(), replicas, board.copies(), runtime.transport());
     tasks.every(TICK_MILLIS, () -> copies.send(others().values()));
     SnapshotRequests snapshots = new SnapshotRequests(cluster, group -> false, runtime.transport());
-    loops()
-        .start(
-            tasks::every,
-            group ->
-                snapshots.take(Optional.of(group), JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
-            this::sendReport);
-    // A replica may have waited for a seed that its parent has skipped by a snapshot.
-    tasks.every(RETIREMENT_TICK_MILLIS, () -> follow(member));
+    loops.start(
+        tasks::every,
+        new HelloRequest(self, wishes.plan()),
+        group -> snapshots.take(Optional.of(group), JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
+        this::sendReport,
+        retirement -> retire(retirement, member));
     RemovalWatch removal = removalWatch(self);
     tasks.every(TICK_MILLIS, removal::tick);
-    HelloRequest hello = new HelloRequest(self, wishes.plan());
-    tasks.every(
-        TICK_MILLIS,
-        new MapCatchUp(hello, cluster, board, runtime.transport(), System::nanoTime)::tick);
     runtime
         .tls()
         .ifPresent(
             tls ->
                 tls.onUnlisted(
                     epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
-    ReplicaRetirement retirement =
-        new ReplicaRetirement(self.name(), cluster, observer(), System::nanoTime);
-    tasks.every(RETIREMENT_TICK_MILLIS, () -> later(() -> retire(retirement)));
-    watches.forEach(task -> tasks.every(TICK_MILLIS, task));
+    periodic.forEach(task -> tasks.every(TICK_MILLIS, task));
     recordStart(self);
     return member;
   }
@@ -308,8 +254,10 @@ public final class NodeMembership implements AutoCloseable {
         endings::removed);
   }
 
-  private void retire(ReplicaRetirement retirement) {
-    retirement.due(replicas.dataGroups()).forEach(replicas::retire);
+  private void retire(ReplicaRetirement retirement, JoinOutcome.Joined member) {
+    // A replica may have waited for a seed that its parent has skipped by a snapshot.
+    follow(member);
+    later(() -> retirement.due(replicas.dataGroups()).forEach(replicas::retire));
   }
 
   /** The process ends if the cluster has seen a later start of this incarnation. */

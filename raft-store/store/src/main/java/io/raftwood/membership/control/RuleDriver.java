@@ -9,7 +9,6 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.kv.machine.RuleCheck;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.HostedReplica;
@@ -27,9 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +46,7 @@ public final class RuleDriver {
   private final MetaClient meta;
   private final Reader reader;
   private final Executor longQueries;
-  private final Levels levels;
+  private final MetaLevel level;
   private final boolean strict;
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
   private boolean decided;
@@ -59,71 +56,41 @@ public final class RuleDriver {
     CompletableFuture<Replicated<Bytes>> read(String group, Query query, RequestOptions options);
   }
 
-  /** What this node knows of the cluster's feature level. */
-  public interface Levels {
-    /** The cluster's level: every member reads it. Cheap. */
-    int level();
-
-    /** The cluster's level, or the higher one that a node which has just started expects. */
-    int likelyLevel();
-
-    /**
-     * Whether this process has just founded the cluster, which has {@code level} or is about to.
-     */
-    boolean hasJustFounded(int level);
-  }
-
   /** A cluster that this node founds gets hash tags unless the node is {@code strict}. */
-  public RuleDriver(
+  RuleDriver(
       ClusterDirectory cluster,
       HostedReplicas replicas,
       MetaClient meta,
       Reader reader,
       Executor longQueries,
-      Levels levels,
+      MetaLevel level,
       boolean strict) {
     this.cluster = cluster;
     this.replicas = replicas;
     this.meta = meta;
     this.reader = reader;
     this.longQueries = longQueries;
-    this.levels = levels;
+    this.level = level;
     this.strict = strict;
   }
 
-  /** Acts at each of the {@code ticks}, and at once on a new map: requests wait for its groups. */
-  public void start(Consumer<Runnable> ticks, Executor ticker) {
-    ticks.accept(this::tick);
-    cluster.onChange(
-        map -> {
-          expect();
-          try {
-            ticker.execute(this::tick);
-          } catch (RejectedExecutionException e) {
-            // The node is stopping.
-          }
-        });
-  }
-
-  private synchronized void expect() {
+  /** Tells the directory whether the rule is about to change. */
+  synchronized void expect() {
     RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
     decided |= change.version() > 0 && !change.isInProgress();
     // After a crash the map can be older than the rule, and would separate tagged keys.
-    boolean replaying =
-        !Feature.SPLITS.isEnabledAt(levels.level())
-            && Feature.SPLITS.isEnabledAt(levels.likelyLevel());
-    cluster.expectRule(!decided && (replaying || wantsTags()));
+    cluster.expectRule(!decided && (!level.isServed() || wantsTags()));
   }
 
   private boolean wantsTags() {
-    return !strict && levels.hasJustFounded(Feature.SPLITS.level());
+    return !strict && level.hasJustFounded();
   }
 
-  private void tick() {
+  void tick() {
     expect();
     ClusterMap map = cluster.map().orElseThrow();
     RuleChange change = map.sharding().ruleChange();
-    if (change.version() == 0 && wantsTags() && Feature.SPLITS.isEnabledAt(levels.level())) {
+    if (change.version() == 0 && wantsTags()) {
       once("default", () -> tell(new ShardingCommand.SetRule(SlotRule.HASH_TAGS, true)));
     }
     for (GroupRecord group : map.dataGroups()) {

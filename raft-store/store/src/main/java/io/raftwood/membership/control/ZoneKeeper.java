@@ -3,13 +3,14 @@ package io.raftwood.membership.control;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.placement.PlacementPlan;
+import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.HostedReplicas;
 import io.raftwood.raft.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,44 +29,47 @@ public final class ZoneKeeper {
   /** A node serves after so long in any case. */
   private static final Duration STARTING = Duration.ofMinutes(1);
 
-  private final ControlLoops loops;
   private final GroupObserver groups;
+  private final HostedReplicas replicas;
+  private final MetaClient meta;
+  private final ControlLoops.Host host;
   private final String self;
   private final String zone;
-  private final BooleanSupplier hasJustFounded;
+
   private final AtomicBoolean recording = new AtomicBoolean();
   private OptionalLong startedNanos = OptionalLong.empty();
   private volatile boolean placed;
   private volatile boolean starting = true;
 
-  /**
-   * For the node {@code self}.
-   *
-   * @param zone its setting; empty text if it has none
-   * @param hasJustFounded whether this process has founded the cluster a moment ago
-   */
-  public ZoneKeeper(ControlLoops loops, String self, String zone, BooleanSupplier hasJustFounded) {
-    this.loops = loops;
-    this.groups = loops.groups();
+  /** For the node {@code self}, whose {@code zone} is empty text if it has none. */
+  ZoneKeeper(
+      GroupObserver groups,
+      HostedReplicas replicas,
+      MetaClient meta,
+      ControlLoops.Host host,
+      String self,
+      String zone) {
+    this.groups = groups;
+    this.replicas = replicas;
+    this.meta = meta;
+    this.host = host;
     this.self = self;
     this.zone = zone;
-    this.hasJustFounded = hasJustFounded;
+
     this.placed = zone.isEmpty();
   }
 
   /** Proposes what is due. */
-  public void tick() {
+  void tick() {
     if (isUnrecorded() && recording.compareAndSet(false, true)) {
       var unused =
-          loops
-              .meta()
-              .propose(new MembershipCommand.SetZone(self, zone), Deadline.after(STEP_TIME))
+          meta.propose(new MembershipCommand.SetZone(self, zone), Deadline.after(STEP_TIME))
               .whenComplete((result, failure) -> recording.set(false));
     }
-    long now = loops.nanoClock().getAsLong();
+    long now = host.nanoClock().getAsLong();
     if (startedNanos.isEmpty()) {
       startedNanos = OptionalLong.of(now);
-      placed = zone.isEmpty() || !hasJustFounded.getAsBoolean();
+      placed = zone.isEmpty() || !host.level().hasJustFounded();
     }
     Duration age = Duration.ofNanos(now - startedNanos.getAsLong());
     starting = age.compareTo(STARTING) < 0;
@@ -97,9 +101,9 @@ public final class ZoneKeeper {
     if (plan.groups().isEmpty()) {
       return map.begunGroups().stream().allMatch(group -> groups.settled(map, group.name()));
     }
-    if (loops.replicas().leadsMeta()) {
+    if (replicas.leadsMeta()) {
       LOG.info("spreading the new cluster over its zones: {}", plan.groups());
-      loops.replicas().tellMeta(plan.command(map.epoch()));
+      replicas.tellMeta(plan.command(map.epoch()));
     }
     return false;
   }

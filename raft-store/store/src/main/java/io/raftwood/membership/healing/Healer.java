@@ -8,9 +8,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.PlacementCommand;
-import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.concurrent.Futures;
-
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.HostedReplicas;
@@ -28,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -49,25 +46,14 @@ public final class Healer {
   private final HostedReplicas replicas;
   private final MetaClient meta;
   private final PeerTransport transport;
-  private final Surroundings node;
+  private final LongSupplier nanoClock;
+  private final LongSupplier wallClock;
+  private final Audit audit;
   private final Map<String, Inquiry> inquiries = new HashMap<>();
   private final Map<String, Outage> outages = new ConcurrentHashMap<>();
   private final Map<String, String> audited = new HashMap<>();
   private CompletableFuture<?> proposal = CompletableFuture.completedFuture(null);
   private volatile Map<String, String> held = Map.of();
-
-  /**
-   * What it needs from its node.
-   *
-   * @param nanoClock monotonic nanoseconds
-   * @param wallClock milliseconds since 1970
-   * @param hasJustFounded whether this process has founded the cluster a moment ago
-   */
-  public record Surroundings(
-      LongSupplier nanoClock,
-      LongSupplier wallClock,
-      BooleanSupplier hasJustFounded,
-      Audit audit) {}
 
   /** Gets what the leader of the meta group does; on any thread. */
   public interface Audit {
@@ -102,26 +88,27 @@ public final class Healer {
     }
   }
 
+  /** {@code nanoClock} is monotonic; {@code wallClock} tells milliseconds since 1970. */
   public Healer(
       GroupObserver groups,
       HostedReplicas replicas,
       MetaClient meta,
       PeerTransport transport,
-      Surroundings node) {
+      LongSupplier nanoClock,
+      LongSupplier wallClock,
+      Audit audit) {
     this.groups = groups;
     this.replicas = replicas;
     this.meta = meta;
     this.transport = transport;
-    this.node = node;
+    this.nanoClock = nanoClock;
+    this.wallClock = wallClock;
+    this.audit = audit;
   }
 
   /** Proposes what is due. */
   public void tick() {
     if (!proposal.isDone()) {
-      return;
-    }
-    if (awaitsDefault()) {
-      proposal = propose(new SwitchCommand.AdoptDefaults());
       return;
     }
     ClusterMap map = groups.directory().map().orElseThrow();
@@ -141,34 +128,25 @@ public final class Healer {
     audit(replicas.leadsMeta() ? reasons : Map.of());
   }
 
-  /** Whether this node has founded a cluster that has not adopted its defaults yet. */
-  public boolean awaitsDefault() {
-    return groups.directory().map().filter(map -> !map.healing().decided()).isPresent()
-        
-        && node.hasJustFounded().getAsBoolean();
-  }
-
   /** {@link Long#MAX_VALUE} while healing is off. */
   private long millisUntilDue(ClusterMap map, NodeRecord dead) {
     HealingPolicy policy = map.healing();
     return policy.isOn()
         ? Math.max(
             policy.delayMillis() - groups.board().silence(dead.name()).toMillis(),
-            policy.pausedUntilMillis() - node.wallClock().getAsLong())
+            policy.pausedUntilMillis() - wallClock.getAsLong())
         : Long.MAX_VALUE;
   }
 
   private long millisOfGrace(NodeRecord dead) {
     return Optional.ofNullable(outages.get(dead.name()))
-        .map(
-            outage ->
-                Duration.ofNanos(outage.graceEndNanos - node.nanoClock().getAsLong()).toMillis())
+        .map(outage -> Duration.ofNanos(outage.graceEndNanos - nanoClock.getAsLong()).toMillis())
         .orElse(0L);
   }
 
   /** Heals {@code dead} if it is due, or says what holds that up. */
   private Optional<String> judge(ClusterMap map, HealingRules rules, NodeRecord dead) {
-    long now = node.nanoClock().getAsLong();
+    long now = nanoClock.getAsLong();
     Optional<String> outage = rules.outage(dead);
     Outage before = outages.getOrDefault(dead.name(), new Outage(OptionalLong.empty(), now));
     Duration delay = Duration.ofMillis(map.healing().delayMillis());
@@ -207,7 +185,7 @@ public final class Healer {
     if (replicas.leadsMeta() && proposal.isDone()) {
       // The disks that were measured do not have these replicas yet.
       inquiries.clear();
-      long now = node.wallClock().getAsLong();
+      long now = wallClock.getAsLong();
       proposal =
           propose(new PlacementCommand.Heal(dead.name(), moves.get(), map.epoch(), now))
               .whenComplete(
@@ -216,7 +194,7 @@ public final class Healer {
                     if (certain
                         || failure != null
                             && Futures.cause(failure) instanceof OutcomeUnknownException) {
-                      node.audit().healed(dead.name(), moves.get(), certain);
+                      audit.healed(dead.name(), moves.get(), certain);
                     }
                   });
     }
@@ -232,7 +210,7 @@ public final class Healer {
     reasons.forEach(
         (dead, reason) -> {
           if (!reason.equals(audited.put(dead, reason))) {
-            node.audit().held(dead, reason);
+            audit.held(dead, reason);
           }
         });
   }
@@ -268,7 +246,7 @@ public final class Healer {
   }
 
   private String outlook(ClusterMap map, NodeRecord dead) {
-    long now = node.wallClock().getAsLong();
+    long now = wallClock.getAsLong();
     String reason = held.get(dead.name());
     if (!map.healing().isOn()) {
       return "is not healed: healing is off";

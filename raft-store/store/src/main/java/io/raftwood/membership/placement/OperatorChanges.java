@@ -21,6 +21,8 @@ import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.meta.MetaClient;
+import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,19 @@ public final class OperatorChanges {
     this.catchUp = catchUp;
     this.propose = propose;
     this.handOver = handOver;
+  }
+
+  /**
+   * For a node that reaches the meta group by {@code meta}, and the leaders by {@code transport}.
+   */
+  public static OperatorChanges of(GroupObserver groups, MetaClient meta, PeerTransport transport) {
+    ClusterDirectory directory = groups.directory();
+    return new OperatorChanges(
+        directory,
+        groups,
+        meta::catchUp,
+        meta::propose,
+        new LeadershipRequests(directory, groups, transport));
   }
 
   /** What the plans rest on. */

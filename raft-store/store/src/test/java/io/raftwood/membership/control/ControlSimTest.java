@@ -3,6 +3,8 @@ package io.raftwood.membership.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.Seeds;
+import io.raftwood.level.FeatureLevel;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -62,6 +64,16 @@ class ControlSimTest {
     assertThat(repaired)
         .as("runs that kept their majorities")
         .isGreaterThanOrEqualTo(SEEDS * 9 / 10);
+  }
+
+  @Test
+  void theLoopsChangeNothingUntilMetaHasALevelThatIsServed() {
+    World world = new World(Scenario.of(1));
+    world.knownLevel = FeatureLevel.OLDEST_SERVED - 1;
+    assertThat(world.await(Duration.ofMinutes(1), () -> world.map().healing().isOn())).isFalse();
+
+    world.knownLevel = FeatureLevel.OLDEST_SERVED;
+    assertThat(world.await(Duration.ofMinutes(1), () -> world.map().healing().isOn())).isTrue();
   }
 
   @Test

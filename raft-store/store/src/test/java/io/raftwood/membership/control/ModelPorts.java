@@ -47,7 +47,7 @@ import java.util.function.Function;
 
 /** How a process reaches the other nodes and the groups. Nothing leaves one that was killed. */
 record ModelPorts(World world, ModelNode node, ModelProcess process)
-    implements PeerTransport, MetaClient, RuleDriver.Levels, GroupClient, GuardClient.Meta {
+    implements PeerTransport, MetaClient, MetaLevel, GroupClient, GuardClient.Meta {
   /** Deadlines go by the real clock, so the model has timeouts of its own. */
   static final Deadline NEVER = Deadline.after(Duration.ofDays(7));
 
@@ -237,17 +237,12 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
 
   @Override
   public int level() {
-    return FeatureLevel.NEWEST;
+    return world.knownLevel;
   }
 
   @Override
-  public int likelyLevel() {
-    return level();
-  }
-
-  @Override
-  public boolean hasJustFounded(int level) {
-    return false;
+  public boolean hasJustFounded() {
+    return process.founder;
   }
 
   private static GroupUnavailableException unavailable(String group) {

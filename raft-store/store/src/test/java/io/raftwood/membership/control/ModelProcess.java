@@ -11,15 +11,13 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.command.PlacementCommand;
 import io.raftwood.cluster.growth.NodeUsage;
-import io.raftwood.membership.growth.GrowthExecutor;
 import io.raftwood.membership.join.HelloRequest;
-import io.raftwood.membership.join.MapCatchUp;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.membership.placement.HostedReplicas;
-import io.raftwood.membership.placement.ReplicaRetirement;
+import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.DiskSpace;
@@ -35,13 +33,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** One life of a node's process: the product's control loops, on the model's ports. */
 final class ModelProcess implements HostedReplicas {
-  private static final long RETIREMENT_TICK_MILLIS = 2_000;
+
   private static final int LATE_MILLIS_MAX = 4_000;
 
   final ClusterDirectory directory = new ClusterDirectory();
   final GroupObserver groups;
   final ModelPorts ports;
-  final ControlLoops loops;
+  final OperatorChanges changes;
+  final boolean founder;
+
+  private final ControlLoops loops;
   private final World world;
   private final ModelNode node;
   private final boolean cacheEnabled;
@@ -60,14 +61,19 @@ final class ModelProcess implements HostedReplicas {
             new StatusBoard(world::nanos),
             cacheEnabled || world.scenario.has(Scenario.Defect.CACHE_ALWAYS_COUNTS));
     ports = new ModelPorts(world, node, this);
+    changes = OperatorChanges.of(groups, ports, ports);
+    founder = world.nanos() == 0;
     loops =
         new ControlLoops(
-            groups,
+            ports.surveyor(),
             this,
             ports,
-            ports,
-            world::nanos,
-            new ControlLoops.Settings(world.preferLeader, ModelGroup.ELECTION_TIMEOUT));
+            ports::checkRule,
+            world.invariants,
+            new ControlLoops.Host(
+                ports, world::nanos, world::millis, task -> world.soon(alive(task))),
+            new ControlLoops.Settings(
+                node.name, node.zone, true, world.preferLeader, ModelGroup.ELECTION_TIMEOUT));
   }
 
   /** An empty disk needs the meta group; any other gets the newest map of the nodes it reaches. */
@@ -108,40 +114,17 @@ final class ModelProcess implements HostedReplicas {
     ports.serve();
     follow();
     directory.onChange(map -> world.soon(alive(this::follow)));
-    MapCatchUp catchUp =
-        new MapCatchUp(
-            new HelloRequest(identity(), world.formation.plan()),
-            directory,
-            groups.board(),
-            ports,
-            world::nanos);
-    every(
-        ControlLoops.TICK_MILLIS,
-        () -> {
-          report();
-          catchUp.tick();
-        });
-    loops.start(this::every, group -> CompletableFuture.completedFuture(null), this::report);
-    every(
-        ControlLoops.TICK_MILLIS,
-        new GrowthExecutor(this::leadsMeta, directory, ports.surveyor(), this::tellMeta)::tick);
-    new RuleDriver(directory, this, ports, ports::checkRule, Runnable::run, ports, true)
-        .start(task -> every(ControlLoops.TICK_MILLIS, task), task -> world.soon(alive(task)));
-    ReplicaRetirement retirement =
-        new ReplicaRetirement(node.name, directory, groups, world::nanos);
-    every(
-        RETIREMENT_TICK_MILLIS,
-        () -> {
+    every(ControlLoops.TICK_MILLIS, this::report);
+    loops.start(
+        this::every,
+        new HelloRequest(identity(), world.formation.plan()),
+        group -> CompletableFuture.completedFuture(null),
+        this::report,
+        retirement -> {
           retirement.due(List.copyOf(node.stored.keySet())).forEach(this::retire);
           follow();
         });
     every(ControlLoops.TICK_MILLIS, this::registerMemory);
-    boolean founder = world.nanos() == 0;
-    every(
-        ControlLoops.TICK_MILLIS, new ZoneKeeper(loops, node.name, node.zone, () -> founder)::tick);
-    every(
-        ControlLoops.TICK_MILLIS,
-        loops.healer(world::millis, () -> founder, world.invariants)::tick);
   }
 
   private void every(long millis, Runnable task) {

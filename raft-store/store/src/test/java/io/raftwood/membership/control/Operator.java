@@ -36,8 +36,7 @@ final class Operator {
         change + (force ? " --force" : ""),
         () ->
             endpoint()
-                .loops
-                .changes()
+                .changes
                 .make(change, force, ModelPorts.NEVER)
                 .thenApply(
                     result ->

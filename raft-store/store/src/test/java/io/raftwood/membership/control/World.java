@@ -8,6 +8,7 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.VirtualNetwork;
 import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.peer.NodeAddress;
@@ -41,6 +42,9 @@ final class World {
   final boolean healing;
 
   boolean cacheEnabled;
+
+  /** The level of the meta group, as the control loops see it. */
+  int knownLevel = FeatureLevel.NEWEST;
 
   /** Whether some messages and commits take nearly a second. */
   boolean slow;

@@ -1,0 +1,67 @@
+package io.raftwood.server;
+
+import io.raftwood.admin.HealthCheck;
+import io.raftwood.membership.control.ControlLoops;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.server.admin.LeaderlessGroups;
+import io.raftwood.server.admin.Readiness;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.member.FirstUser;
+import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.server.warmup.WarmUpStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All that a node's readiness waits for. Thread-safe. */
+final class NodeReadiness {
+  private final NodeReplication node;
+  private final ControlLoops loops;
+  private final WarmUpStatus warmth;
+  private final FirstUser firstUser;
+  private final Readiness readiness;
+
+  NodeReadiness(ServerConfig config, NodeReplication node, ControlLoops loops, WarmUp warmUp) {
+    this.node = node;
+    this.loops = loops;
+    String self = config.node().name();
+    warmth = new WarmUpStatus(self, warmUp::isInProgress, node.cluster::nodes, node.board);
+    // The first map comes before the replicas start: no leader takes them for warm successors.
+    node.cluster.onChange(map -> warmth.tell(node.runtime.transport()));
+    warmth.register(node.registry);
+    var meta = node.membership.meta();
+    firstUser = new FirstUser(config, meta::users, meta::propose, node.longQueries);
+    readiness =
+        new Readiness(
+            self,
+            node.cluster,
+            node.board,
+            new Readiness.Replicas(
+                group -> node.replicas.replica(group).map(JRaftGroup::status),
+                node.runtime.disk(),
+                new LeaderlessGroups(System::nanoTime)),
+            new Readiness.Meta(node.membership::startRecorded, firstUser::ready),
+            new Readiness.Cache(node.cache.takesPart(), node.cache::awaited),
+            NodeTls.checks(config));
+  }
+
+  /** About every 500 ms; does not block. */
+  void tick() {
+    warmth.tell(node.runtime.transport());
+    firstUser.tick();
+    readiness.tick();
+  }
+
+  List<HealthCheck> checks() {
+    List<HealthCheck> own = new ArrayList<>(readiness.checks());
+    loops.zones().obstacle().ifPresent(why -> own.add(new HealthCheck("zone", false, why)));
+    List<HealthCheck> checks = new ArrayList<>(warmth.addTo(own));
+    if (node.cluster.isRuleExpected()) {
+      checks.add(new HealthCheck("hash-tags", false, "waiting to learn whether they are on"));
+    }
+    if (loops.defaults().areDue()) {
+      checks.add(new HealthCheck("defaults", false, "healing and JSON are about to be turned on"));
+    }
+    node.levels.control().obstacle().ifPresent(why -> checks.add(new HealthCheck("feature-level", false, why)));
+return checks;
+  }
+}

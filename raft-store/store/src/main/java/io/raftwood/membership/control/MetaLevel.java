@@ -1,0 +1,17 @@
+package io.raftwood.membership.control;
+
+import io.raftwood.level.FeatureLevel;
+
+/** What the control loops know of the cluster's feature level. Thread-safe; cheap. */
+public interface MetaLevel {
+  /** The level of this node's replica of the meta group, which begins at 1 with each replay. */
+  int level();
+
+  /** Whether this process has founded the cluster a moment ago. Never so after an upgrade. */
+  boolean hasJustFounded();
+
+  /** Whether the meta group has been raised to a level that is served, as far as is known here. */
+  default boolean isServed() {
+    return level() >= FeatureLevel.OLDEST_SERVED;
+  }
+}
