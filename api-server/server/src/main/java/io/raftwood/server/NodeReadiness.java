@@ -61,7 +61,10 @@ final class NodeReadiness {
     if (loops.defaults().areDue()) {
       checks.add(new HealthCheck("defaults", false, "healing and JSON are about to be turned on"));
     }
-    node.levels.control().obstacle().ifPresent(why -> checks.add(new HealthCheck("feature-level", false, why)));
-return checks;
+    node.levels
+        .control()
+        .obstacle()
+        .ifPresent(why -> checks.add(new HealthCheck("feature-level", false, why)));
+    return checks;
   }
 }

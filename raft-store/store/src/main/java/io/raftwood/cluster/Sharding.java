@@ -1,7 +1,6 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -96,13 +95,6 @@ public record Sharding(
   /** The rule that requests have to satisfy beside the present one: another only at the fence. */
   public SlotRule nextRule() {
     return ruleChange.isFenced() ? wantedRule() : rule;
-  }
-
-  /** The feature level of the builds that can read this. */
-  public int level() {
-    return rule.pins().isEmpty() && ruleChange.pins().isEmpty()
-        ? Feature.SPLITS.level()
-        : Feature.PINS.level();
   }
 
   /**

@@ -11,7 +11,6 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
-import io.raftwood.level.Feature;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.StoredReplicaState;
@@ -248,7 +247,6 @@ class RecoveryPlannerTest {
     Sharding sharding = plan(withChild(facts(3, formedLogs()), pinned, 1)).sharding().orElseThrow();
 
     assertThat(sharding.rule()).isEqualTo(pinned);
-    assertThat(sharding.level()).isEqualTo(Feature.PINS.level());
   }
 
   private static List<StoredReplicaState> formedLogs() {
