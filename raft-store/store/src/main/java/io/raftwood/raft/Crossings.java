@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -127,17 +126,6 @@ public final class Crossings {
         .filter(entry -> !entry.getValue().untaken.isEmpty())
         .map(entry -> entry.getValue().counts(entry.getKey()))
         .toList();
-  }
-
-  /** By command, the requests not yet taken that had keys below {@code cut} and from it on. */
-  public Map<String, Long> across(int cut) {
-    Map<String, Long> byCommand = new TreeMap<>();
-    for (CutCounts counts : counts()) {
-      if (counts.kind().isUnder(rule.get()) && counts.across(cut) > 0) {
-        byCommand.merge(counts.kind().command(), counts.across(cut), Long::sum);
-      }
-    }
-    return byCommand;
   }
 
   /** The requests with keys in several slots or databases since the process started. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CrossingsTest {
-  private SlotRule rule = SlotRule.WHOLE_NAME;
+  private final SlotRule rule = SlotRule.WHOLE_NAME;
 
   private final Crossings crossings = new Crossings(() -> rule);
 
@@ -17,10 +17,11 @@ class CrossingsTest {
   void aRequestCountsForTheCutsBetweenItsKeysUntilItIsTaken() {
     count("mset", "c", "a");
 
-    assertThat(IntStream.range(1, Slot.COUNT).filter(cut -> !crossings.across(cut).isEmpty()))
+    TakenCounts taken = TakenCounts.from(crossings);
+    assertThat(IntStream.range(1, Slot.COUNT).filter(cut -> !taken.across(cut, rule).isEmpty()))
         .containsExactly(98, 99);
-    assertThat(crossings.take()).hasSize(2);
-    assertThat(crossings.across(98)).isEmpty();
+    assertThat(taken.all()).hasSize(2);
+    assertThat(crossings.take()).isEmpty();
     assertThat(crossings.total()).isOne();
   }
 
@@ -29,9 +30,9 @@ class CrossingsTest {
     count("mset", "{zz}1", "zz");
     count("rename", "a", "zz");
     count("rename", "b", "zz");
-    assertThat(crossings.across(512)).isEqualTo(Map.of("rename", 2L, "mset", 1L));
-    rule = SlotRule.HASH_TAGS;
-    assertThat(crossings.across(512)).containsOnlyKeys("rename");
+    TakenCounts taken = TakenCounts.from(crossings);
+    assertThat(taken.across(512, rule)).isEqualTo(Map.of("rename", 2L, "mset", 1L));
+    assertThat(taken.across(512, SlotRule.HASH_TAGS)).containsOnlyKeys("rename");
   }
 
   private void count(String command, String... keys) {

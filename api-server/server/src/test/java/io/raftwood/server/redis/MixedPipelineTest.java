@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.TakenCounts;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -62,15 +62,16 @@ class MixedPipelineTest {
   @Test
   void theSplitGuardCountsEachRequestOnceHoweverItIsSent() throws IOException {
     TestBackend backend = new TestBackend(data);
-    Crossings crossings = backend.crossings();
+
     String requests =
         "SINTER a b;MSET x 1 y 1;GET x;MSET x 2 y 2;CLIENT TRACKING ON OPTIN;CLIENT CACHING YES;"
             + "SUNION a b;WATCH c;SDIFF a b;";
 
     assertThat(replies(backend, requests.replace(";", "\r\n"))).doesNotContain("-");
 
-    assertThat(crossings.across('b')).hasToString("{sdiff=1, sinter=1, sunion=1}");
-    assertThat(crossings.across('y')).hasToString("{mset=2}");
+    TakenCounts taken = TakenCounts.from(backend.crossings());
+    assertThat(taken.across('b', data.rule())).hasToString("{sdiff=1, sinter=1, sunion=1}");
+    assertThat(taken.across('y', data.rule())).hasToString("{mset=2}");
   }
 
   @Test

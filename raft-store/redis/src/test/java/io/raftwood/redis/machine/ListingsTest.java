@@ -13,6 +13,7 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Crossings;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.TakenCounts;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
@@ -236,8 +237,10 @@ class ListingsTest {
           new QueryContext(redis.tablet(), 0, FeatureLevel.NEWEST),
           InvocationCodec.encode(command.invocation()));
     }
+    TakenCounts taken = TakenCounts.from(crossings);
     for (int cut : List.of(1, 512, Slot.COUNT - 1)) {
-      assertThat(crossings.across(cut)).isEqualTo(Map.of("dbsize", 1L, "eval_ro", 1L));
+      assertThat(taken.across(cut, SlotRule.HASH_TAGS))
+          .isEqualTo(Map.of("dbsize", 1L, "eval_ro", 1L));
     }
   }
 

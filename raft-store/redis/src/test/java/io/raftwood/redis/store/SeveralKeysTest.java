@@ -14,6 +14,7 @@ import io.raftwood.raft.Family;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.TakenCounts;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -178,8 +179,9 @@ class SeveralKeysTest {
       counter.count(call.substring(0, call.indexOf(' ')), parse(call));
     }
     counter.count("multi", multi("sinter a b", "get zz"));
-    assertThat(crossings.across(512)).isEqualTo(Map.of("rename", 1L));
-    assertThat(crossings.across(98)).isEqualTo(Map.of("rename", 1L, "multi", 1L));
+    TakenCounts taken = TakenCounts.from(crossings);
+    assertThat(taken.across(512, shards.rule())).isEqualTo(Map.of("rename", 1L));
+    assertThat(taken.across(98, shards.rule())).isEqualTo(Map.of("rename", 1L, "multi", 1L));
   }
 
   @Test
@@ -205,8 +207,9 @@ class SeveralKeysTest {
         2,
         1,
         EntryCodec.encode(0, List.of(Command.of(Family.TRANSACTION.id(), steps))));
+    TakenCounts taken = TakenCounts.from(counted);
     return IntStream.range(1, Slot.COUNT)
-        .filter(cut -> !counted.across(cut).isEmpty())
+        .filter(cut -> !taken.across(cut, SlotRule.HASH_TAGS).isEmpty())
         .boxed()
         .toList();
   }

@@ -11,7 +11,6 @@ import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.machine.RuleCheck;
-import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.VirtualNetwork;
 import io.raftwood.membership.growth.CensusTaker;
 import io.raftwood.membership.growth.GuardClient;
