@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The part of a {@link SampleLog} that purges, evicts, imports and flushes, from level 8 on. */
+/** The part of a {@link SampleLog} that purges, evicts, imports and flushes. */
 record SampleDatabases(InMemoryRedis redis) {
   private static final List<String> WRITES =
       List.of(

@@ -7,7 +7,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.machine.RecordArchive;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.GenericCommand;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 public final class SampleLog {
   private static final String MIB = "v".repeat(1 << 20);
 
-  /** Each runs alone, and most are refused at feature level 6. */
+  /** Each runs alone. */
   private static final String AT_LIMITS =
       """
       zremrangebyscore scores -inf 100500
@@ -93,14 +93,13 @@ public final class SampleLog {
 
   private static final String CALLER = "return redis.pcall(unpack(ARGV))";
 
-  private final int level;
   private final InMemoryRedis redis;
   private final List<Bytes> entries = new ArrayList<>();
   private RedisStore store;
 
-  private SampleLog(int level) {
-    this.level = level;
-    int first = Feature.BYTE_COUNTS.isEnabledAt(level) ? level - 1 : level;
+  private SampleLog() {
+    // The objects of this level have no byte counts yet.
+    int first = FeatureLevel.RELEASE_1_2;
     redis =
         new InMemoryRedis(
             first,
@@ -116,14 +115,10 @@ public final class SampleLog {
    * The entries that this build proposes at {@code level}, with so many random ones of each kind.
    */
   public static List<Bytes> entries(int level, long seed, int count) {
-    SampleLog log = new SampleLog(level);
+    SampleLog log = new SampleLog();
     SampleObjects objects = new SampleObjects(log.redis);
-    if (Feature.BYTE_COUNTS.isEnabledAt(level)) {
-      objects.raiseAndMeasure(level);
-    }
-    if (Feature.ATOMIC_FLUSH.isEnabledAt(level)) {
-      new SampleDatabases(log.redis).run();
-    }
+    objects.raiseAndMeasure(level);
+    new SampleDatabases(log.redis).run();
     SplittableRandom random = new SplittableRandom(seed);
     List<Supplier<List<Bytes>>> kinds =
         new ArrayList<>(
@@ -137,34 +132,26 @@ public final class SampleLog {
       kinds.add(new GenericCalls(random, template.replace("$id*900", "$id*90"))::next);
     }
     kinds.forEach(kind -> log.sendRandom(random, kind, count));
-    if (Feature.NEWER_COMMANDS.isEnabledAt(level)) {
-      for (NewerCalls calls : NewerCalls.ALL) {
-        log.sendRandom(random, new GenericCalls(random, calls.template())::next, count / 3);
-      }
-      log.dumpAndRestore();
+    for (NewerCalls calls : NewerCalls.ALL) {
+      log.sendRandom(random, new GenericCalls(random, calls.template())::next, count / 3);
     }
-    if (Feature.KEPT_SCRIPTS.isEnabledAt(level)) {
-      log.displaceScripts();
-      log.repeatLookups();
-    }
-    if (Feature.JSON.isEnabledAt(level)) {
-      SampleCalls.of(random).forEach(kind -> log.sendRandom(random, kind, count));
-      SampleCalls.atLimits().forEach(log::send);
-      log.restoreLibraries();
-      objects.continueImports();
-      objects.loseCount();
-    }
-    // A low limit ends the endless scripts sooner. Where it must be ignored, a high one would show.
-    log.limitWork(Feature.WORK_MAX.isEnabledAt(level) ? 384L << 20 : 4L << 30);
+    log.dumpAndRestore();
+    log.displaceScripts();
+    log.repeatLookups();
+    SampleCalls.of(random).forEach(kind -> log.sendRandom(random, kind, count));
+    SampleCalls.atLimits().forEach(log::send);
+    log.restoreLibraries();
+    objects.continueImports();
+    objects.loseCount();
+    // A low limit ends the endless scripts sooner.
+    log.limitWork(384L << 20);
     log.meetLimits();
     return log.entries;
   }
 
   private void limitWork(long workMax) {
     // Database 0 holds what the later entries work on.
-    StorePolicy policy =
-        new StorePolicy(
-            database -> database > 0, false, workMax, () -> Feature.JSON.isEnabledAt(level));
+    StorePolicy policy = new StorePolicy(database -> database > 0, false, workMax, () -> true);
     store = new ReplicatedRedisStore(redis, redis, policy);
   }
 
@@ -175,7 +162,7 @@ public final class SampleLog {
         send(words("rpush", "jobs", "job"));
         WORKERS.forEach(worker -> sendInMode(Invocation.Mode.REMOVE_ONLY, worker, kind));
       }
-      if (i % 8 == 0 && Feature.SCRIPTS_AT_LIMITS.isEnabledAt(level)) {
+      if (i % 8 == 0) {
         sendInMode(Invocation.Mode.AT_LIMIT, CALLER, kind);
       }
     }
@@ -277,9 +264,7 @@ public final class SampleLog {
     expect(redis.call("zcard", "scores").equals(new RedisReply.Number(140_000)));
     AT_LIMITS.lines().forEach(call -> send(words(call.split(" ", 0))));
     SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
-    if (Feature.BACKLOG_LIMITS.isEnabledAt(level)) {
-      NEWER_SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
-    }
+    NEWER_SCRIPTS.lines().forEach(script -> send(words("eval", script, "0")));
     String commented = "-- a line of explanation\n".repeat(1000) + "return 1";
     for (int calls : List.of(30, 40, 500)) {
       transaction(Collections.nCopies(calls, words("append", "large", "x")));

@@ -31,7 +31,7 @@ record SampleObjects(InMemoryRedis redis) {
           "rpush list a b",
           "xadd stream * f v");
 
-  /** Objects of the level before are written to, before and after they are measured. */
+  /** Objects without byte counts are written to, before and after they are measured. */
   void raiseAndMeasure(int level) {
     WRITES.forEach(this::call);
     redis.apply(new KernelCommand.RaiseLevel(level).toCommand());
