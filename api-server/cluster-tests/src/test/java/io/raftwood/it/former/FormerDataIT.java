@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,10 +69,16 @@ class FormerDataIT {
   /**
    * The files of one commit.
    *
+   * @param commit names their directory
    * @param made a moment just after they were written
    * @param level the feature level of the build
    */
   record Fixture(String commit, Instant made, int level) {
+    /** Whether the logs have entries that the tablets lack. */
+    boolean unapplied() {
+      return allTypes() || commit.endsWith("-unapplied");
+    }
+
     boolean redis() {
       return level >= 4;
     }
@@ -102,8 +109,17 @@ class FormerDataIT {
         new Fixture("f0170776", Instant.parse("2027-01-05T19:12:58Z"), 9));
   }
 
+  /** The first two fixtures cannot show a replay, so their builds have a second directory. */
+  static Stream<Fixture> directories() {
+    return Stream.concat(
+        fixtures().stream(),
+        Stream.of(
+            new Fixture("5ab5262-unapplied", Instant.parse("2027-01-05T19:14:57Z"), 1),
+            new Fixture("c4524c9c-unapplied", Instant.parse("2027-01-05T19:17:39Z"), 5)));
+  }
+
   @ParameterizedTest
-  @MethodSource("fixtures")
+  @MethodSource("directories")
   void aDataDirectory(Fixture fixture) throws Exception {
     String commit = fixture.commit();
     Path password = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
@@ -122,7 +138,7 @@ class FormerDataIT {
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
-      if (fixture.allTypes()) {
+      if (fixture.unapplied()) {
         assertLogsReplayed(new PlainHttp(cluster));
       }
       if (fixture.pins()) {
