@@ -142,8 +142,7 @@ final class NodeAdmin implements ClusterAdmin {
   }
 
   private RequestOptions unattended(Deadline deadline) {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), node.runtime.ticker());
+    return RequestOptions.linearizable(deadline, node.runtime.ticker());
   }
 
   /** About every 500 ms, on one thread; does not block. */

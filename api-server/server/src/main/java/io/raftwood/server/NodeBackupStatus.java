@@ -37,8 +37,7 @@ record NodeBackupStatus(NodeReplication node, RequestRouter router) implements B
   @Override
   public CompletableFuture<BackupStatus> update(Command command, Deadline deadline) {
     RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), node.longQueries);
+        RequestOptions.linearizable(deadline, node.longQueries);
     return router
         .write(ClusterMap.META_GROUP, command, options)
         .thenApply(reply -> BackupStatusMachine.result(reply.value()));

@@ -52,12 +52,7 @@ public record CensusTaker(ClusterDirectory directory, GroupClient client, Execut
 
   private CompletableFuture<Replicated<Bytes>> ask(GroupRecord group, int epoch) {
     RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LINEARIZABLE,
-            false,
-            Deadline.after(TIMEOUT),
-            Optional.empty(),
-            executor);
+        RequestOptions.linearizable(Deadline.after(TIMEOUT), executor);
     return client.read(group.firstSlot(), DatabaseSize.QUERY, options.plannedAt(epoch));
   }
 

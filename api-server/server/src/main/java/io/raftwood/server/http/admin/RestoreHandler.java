@@ -193,8 +193,7 @@ public final class RestoreHandler {
   }
 
   private RequestOptions options(ApiExchange call) {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE, false, call.deadline(), Optional.empty(), reads.executor());
+    return RequestOptions.linearizable(call.deadline(), reads.executor());
   }
 
   private void respond(ApiExchange call, Supplier<CompletableFuture<RestoreResult>> work) {
