@@ -3,7 +3,7 @@ package io.raftwood.it;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,7 @@ record Settling(Cluster cluster) {
   }
 
   private List<String> withoutTimeLag(int node, ClusterStatus status) throws IOException {
-    if (!Feature.TIME_STEPS.isEnabledAt(status.featureLevel())) {
+    if (status.featureLevel() < FeatureLevel.RELEASE_1_0) {
       return List.of();
     }
     String name = cluster.node(node).name();

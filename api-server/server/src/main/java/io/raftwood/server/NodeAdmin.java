@@ -34,7 +34,6 @@ import io.raftwood.membership.healing.Healer;
 import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;

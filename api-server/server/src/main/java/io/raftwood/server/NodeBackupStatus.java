@@ -7,7 +7,6 @@ import io.raftwood.backup.BackupStatusStore;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.routing.RequestRouter;
@@ -36,8 +35,7 @@ record NodeBackupStatus(NodeReplication node, RequestRouter router) implements B
 
   @Override
   public CompletableFuture<BackupStatus> update(Command command, Deadline deadline) {
-    RequestOptions options =
-        RequestOptions.linearizable(deadline, node.longQueries);
+    RequestOptions options = RequestOptions.linearizable(deadline, node.longQueries);
     return router
         .write(ClusterMap.META_GROUP, command, options)
         .thenApply(reply -> BackupStatusMachine.result(reply.value()));

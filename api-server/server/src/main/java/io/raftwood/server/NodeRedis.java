@@ -4,7 +4,6 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.raftwood.admin.NodeHealth;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
@@ -129,9 +128,7 @@ final class NodeRedis {
         node.runtime.transport(),
         events,
         node.runtime.ticker(),
-        () ->
-            !node.membership.meta().users().confirmed()
-                && Feature.PINS.isEnabledAt(node.levels.likelyLevel()));
+        () -> !node.membership.meta().users().confirmed());
   }
 
   private NodeView view() {

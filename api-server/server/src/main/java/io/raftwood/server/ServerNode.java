@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
@@ -233,6 +234,10 @@ public final class ServerNode implements AutoCloseable {
     archives.close();
     backups.close();
     node.close();
+  }
+
+  PrometheusRegistry registry() {
+    return node.registry;
   }
 
   DiskReads disk() {

@@ -6,7 +6,6 @@ import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.storage.DiskReads;
 import java.util.concurrent.CompletableFuture;
-import org.assertj.core.util.introspection.FieldSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +39,7 @@ public final class EmbeddedNode implements NodeExits {
   }
 
   PrometheusRegistry registry() {
-    return FieldSupport.extraction().fieldValue("node.registry", PrometheusRegistry.class, node);
+    return node.registry();
   }
 
   public DiskReads disk() {

@@ -1,35 +1,20 @@
 package io.raftwood.level;
 
 /**
- * What each {@link FeatureLevel} changes. Old logs are replayed and old nodes apply the same
- * entries, so a released level never gains, loses or alters a feature.
+ * What apply does differently from some {@link FeatureLevel} on. Up to {@link
+ * FeatureLevel#OLDEST_SERVED} these exist only so that old logs replay with their old outcomes:
+ * nothing that serves a client asks for them. A released level never gains or alters a feature.
  */
 public enum Feature {
-  /** Small transactions, as of {@code /txn}. */
-  TRANSACTIONS(2),
   /** Records are stored in the order of their names, and read by range. */
   RECORDS_BY_NAME(2),
   /** Reads return a record's remaining TTL. */
   TIME_LEFT(2),
 
-  /** The first Redis commands: those of strings and keys. */
-  REDIS_STRINGS(3),
-  /** A key may have an empty value. */
-  EMPTY_VALUES(3),
-  /** Node certificates can be revoked. */
-  CERTIFICATE_REVOCATION(3),
-
   /** Redis hashes, sets and sorted sets. */
   OBJECTS(4),
-  /** Large transactions, and with them {@code MULTI} and {@code WATCH}. */
-  LARGE_TRANSACTIONS(4),
   /** A purge removes fewer records if they are large. */
   SHORT_PURGES(4),
-
-  /** Listings by folder. */
-  FOLDERS(5),
-  /** A value may have exactly 32 MiB. */
-  LONGEST_VALUE(5),
 
   /** Commands that are sent as their arguments: the rest of Redis 7.0, with scripts. */
   GENERIC_COMMANDS(6),
@@ -37,18 +22,10 @@ public enum Feature {
   SEQUENCES(6),
   /** Redis databases other than 0. */
   DATABASES(6),
-  /** The replicated registry of subscriptions. */
-  SUBSCRIPTIONS(6),
-  /** Keyspace events and published messages. */
-  EVENTS(6),
   /** Every empty range of ranks removes nothing, instead of being refused. */
   EMPTY_RANK_RANGES(6),
   /** The conditions of transactions see objects. */
   OBJECT_GUARDS(6),
-  /** Other rules for a TTL than hustdb's, which caps it. */
-  TTL_RULES(6),
-  /** A change says whether more of its revision follow. */
-  CHANGE_MARKS(6),
   /** Writes pay for all their work. */
   METERED_WORK(6),
   /** Lookups in the cache count against their log entry's budget. */
@@ -59,25 +36,11 @@ public enum Feature {
   TOMBSTONE_BOUNDS(6),
   /** A large record has a summary in its row by slot: RocksDB cannot read a part of a row. */
   RECORD_SUMMARIES(6),
-  /** Tablets, and so snapshots, may have blob files. */
-  BLOB_FILES(6),
-  /** Groups know which slots they own: splits and hash tags. */
-  SPLITS(6),
-  /** Replicated time catches up with the wall clocks. */
-  TIME_STEPS(6),
-  /** Leaders send their clock with a read index. */
-  READ_INDEX_CLOCK(6),
-  /** Nodes report the progress of snapshot copies. */
-  COPY_REPORTS(6),
-  /** Nodes exchange their recent metrics. */
-  SAMPLE_EXCHANGE(6),
 
   /** The {@linkplain LevelLimits#RELEASE_1_1 limits and prices} for backlogs of jobs. */
   BACKLOG_LIMITS(7),
   /** Errors about a limit have texts that say what to do. */
   LIMIT_ADVICE(7),
-  /** A log entry may carry its own work limit. */
-  WORK_MAX(7),
   /** Commands and options that Redis 7.0 lacks; nodes report version 7.4. */
   NEWER_COMMANDS(7),
   /** The fields of a Redis hash can expire. */
@@ -90,28 +53,18 @@ public enum Feature {
   NESTED_LISTINGS(7),
   /** {@code DUMP}, {@code RESTORE} and {@code SYNC}. */
   DUMPS(7),
-  /** Keyspace events have an origin, and clients can track keys. */
-  CLIENT_TRACKING(7),
   /** One command takes for a blocked client and settles earlier receipts. */
   TAKE_AND_SETTLE(7),
-  /** A node may mark the waits that it registers with a leader as ordered. */
-  ORDERED_WAITS(7),
   /**
    * Bundles and plain commands are sent with retry keys. This goes by the cluster's level. A group
    * honours the keys at any level: its own may lag behind, and no earlier build has written any.
    */
   PLAIN_RETRIES(7),
-  /** Nodes agree on the master that the Sentinel port names. */
-  SENTINEL_PORT(7),
   /** Databases can be pinned to a slot. */
   PINS(7),
   /** The meta group stores the split guard. */
   SPLIT_GUARD(7),
-  /** Users can be confined to databases. */
-  CONFINED_USERS(7),
 
-  /** Nodes ask when keys have last changed, to order the reads of several groups. */
-  KEY_STAMPS(8),
   /** Users have channels, an old password and a create revision; roles change on their own. */
   USER_CHANGES(8),
   /** A group knows whether database 0 is Redis' alone. */
@@ -120,42 +73,19 @@ public enum Feature {
   ATOMIC_FLUSH(8),
   /** The result of a script, or of a step of a transaction, tells what it has flushed. */
   FLUSH_REPORTS(8),
-
-  /** A forwarded query can ask to be declined if it misses the caches. */
-  CACHED_QUERIES(8),
   /** An import can keep or replace whole keys, and counts what it replaces. */
   WHOLE_KEY_IMPORTS(8),
-  /** The meta group knows when the last scheduled backup was complete, and the next is due. */
-  BACKUP_STATUS(8),
-
-  /** Nodes ask each other for their sampled requests. */
-  TOP_EXCHANGE(8),
   /** Scripts that were loaded, or have run again, outlast those that ran once. */
   KEPT_SCRIPTS(8),
-
   /** Commands skip lookups and writes that earlier levels repeat, and charge for. */
   FEWER_LOOKUPS(8),
-
-  /** Databases can have size limits, and evict keys. */
-  DATABASE_LIMITS(8),
-
   /** A purge goes through all databases, so its result tells a backlog, for which writers wait. */
   PACED_PURGES(8),
-
-  /** Nodes ask how far purges lag, to invalidate tracked keys ahead of them. */
-  PURGE_LAGS(8),
-  /** A node marks the bundles that it merges from several clients' writes; a leader may decline. */
-  MERGED_WRITES(8),
-  /** Groups pick the key of {@code RANDOMKEY}, evenly. */
-  EVEN_RANDOM_KEYS(8),
   /** In scripts and transactions, listings and flushes skip the slots of an empty database. */
   EMPTY_LISTINGS(8),
-
   /** On full disks, a worker's script is judged by the same command flags as its plain commands. */
   WORKER_SCRIPTS(8),
 
-  /** Every request between nodes names its cluster, and the node that it is meant for. */
-  PEER_IDENTITY(9),
   /** A recovery gives the survivors the addresses that its formation lists. */
   MOVED_SURVIVORS(9),
   /** An import can continue a key that clients have emptied, and names what it does not store. */
@@ -164,20 +94,10 @@ public enum Feature {
   CHOSEN_SEATS(9),
   /** Heads and totals count the bytes of elements, and leaders measure older objects. */
   BYTE_COUNTS(9),
-  /** Leaders report how old their victims are, so that the oldest keys of all groups go. */
-  EVICTION_AGES(9),
-  /** At a database's limit, a script may set expiries and rename. Goes by the cluster's level. */
-  SCRIPTS_AT_LIMITS(9),
-  /** The replicas of a dead node can be rebuilt without an operator. */
-  HEALING(9),
   /** JSON documents, and the switch for their commands. */
   JSON(9),
   /** Bloom filters. */
   BLOOM_FILTERS(9),
-  /** Nodes tell each other their cluster ports. */
-  CLUSTER_PORT(9),
-  /** The cluster map has the zones of nodes, and those in which leaders are preferred. */
-  ZONES(9),
   /** Libraries of functions: {@code FUNCTION} and {@code FCALL}. */
   FUNCTIONS(9);
 

@@ -75,9 +75,7 @@ public enum TestFault {
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */
-  APPLY_THROWS,
-  /** A new cluster stays at the first feature level until it is raised, as an upgraded one does. */
-  FOUNDED_AT_FIRST_LEVEL;
+  APPLY_THROWS;
 
   /** The system property that names them, with commas. */
   public static final String PROPERTY = "raftwood.test-faults";

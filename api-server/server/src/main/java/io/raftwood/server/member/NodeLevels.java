@@ -188,11 +188,6 @@ public final class NodeLevels implements MetaLevel {
     return new LevelRules(gate, isShort, level, expected);
   }
 
-  /** The cluster's level, or the higher one that a node which has just started expects. */
-  public int likelyLevel() {
-    return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
-  }
-
   /** The level that the meta group may turn out to have. An empty disk says nothing about it. */
   private int expectedLevel() {
     if (current.getAsBoolean()) {

@@ -49,9 +49,9 @@ final class OneReplica implements GroupClient, Transactions {
   /** Slots from this one on are said to be in another group. */
   volatile int secondGroupFrom = Integer.MAX_VALUE;
 
-  /** At the level of transactions. */
+  /** At the first level that has transactions. */
   OneReplica() {
-    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.RECORDS_BY_NAME.level()).toCommand());
   }
 
   /** Goes on to a higher feature level. */

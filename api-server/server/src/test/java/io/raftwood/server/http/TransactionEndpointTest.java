@@ -6,6 +6,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
@@ -189,7 +190,7 @@ class TransactionEndpointTest {
 
   @Test
   void aLineKeepsAnExpiryOrGivesALongOne() throws IOException {
-    replica.raise(Feature.TTL_RULES.level());
+    replica.raise(FeatureLevel.OLDEST_SERVED);
     responses(
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"1\",\"expires-in\":7776000}",
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"\",\"allow-empty\":true,\"keep-ttl\":true}");

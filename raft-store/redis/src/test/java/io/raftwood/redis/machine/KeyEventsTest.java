@@ -13,7 +13,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.RecordArchive;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
@@ -110,7 +110,7 @@ class KeyEventsTest {
   void aRestoreReportsAnObjectOnceForAllItsElements() {
     PendingChanges reported = new PendingChanges();
     ApplyContext context =
-        new ApplyContext(redis.tablet().newBatch(), 1, 0, Feature.EVENTS.level(), reported);
+        new ApplyContext(redis.tablet().newBatch(), 1, 0, FeatureLevel.RELEASE_1_0, reported);
     for (String name : List.of("a1", "a2", "b1")) {
       Bytes both = Bytes.utf8(name);
       ElementItem item =

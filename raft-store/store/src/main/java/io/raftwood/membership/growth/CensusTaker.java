@@ -9,13 +9,11 @@ import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupClient;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -51,8 +49,7 @@ public record CensusTaker(ClusterDirectory directory, GroupClient client, Execut
   }
 
   private CompletableFuture<Replicated<Bytes>> ask(GroupRecord group, int epoch) {
-    RequestOptions options =
-        RequestOptions.linearizable(Deadline.after(TIMEOUT), executor);
+    RequestOptions options = RequestOptions.linearizable(Deadline.after(TIMEOUT), executor);
     return client.read(group.firstSlot(), DatabaseSize.QUERY, options.plannedAt(epoch));
   }
 

@@ -4,7 +4,6 @@ import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.level.LevelFile;
-import io.raftwood.raft.TestFault;
 import io.raftwood.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -95,8 +94,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
    */
   @Override
   public synchronized void save(NodeIdentity changed) {
-    boolean founds =
-        changed.phase() == FormationPhase.PREPARED && !TestFault.FOUNDED_AT_FIRST_LEVEL.active();
+    boolean founds = changed.phase() == FormationPhase.PREPARED;
     write(new IdentityFile.Content(changed, founds ? FeatureLevel.NEWEST : level));
   }
 

@@ -16,7 +16,7 @@ import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.SlotRule;
@@ -218,7 +218,7 @@ class SplitDecisionsTest {
     return ClusterResultCodec.decode(
         new ClusterMachine()
             .apply(
-                new ApplyContext(rows, 1, 0, Feature.SPLITS.level()),
+                new ApplyContext(rows, 1, 0, FeatureLevel.RELEASE_1_0),
                 ClusterCommandCodec.encode(command)));
   }
 

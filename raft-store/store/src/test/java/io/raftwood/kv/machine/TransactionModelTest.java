@@ -56,7 +56,7 @@ class TransactionModelTest {
 
   @BeforeEach
   void raiseTheLevel() {
-    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.RECORDS_BY_NAME.level()).toCommand());
     KvCommand move = new KvCommand.MoveRecords(1);
     apply(Command.of(Family.KV.id(), KvCommandCodec.encode(move)));
   }
@@ -67,7 +67,7 @@ class TransactionModelTest {
       clock += random.nextInt(4) == 0 ? 1000L * random.nextInt(5) : 0;
       check(i);
       if (i % PER_RECOUNT == 0) {
-        new KvRecount(tablet, model, Feature.TRANSACTIONS.level())
+        new KvRecount(tablet, model, Feature.RECORDS_BY_NAME.level())
             .check("seed " + SEED + " transaction " + i);
       }
     }

@@ -53,7 +53,7 @@ class TransactionTest {
 
   @BeforeEach
   void raiseTheLevel() {
-    apply(new KernelCommand.RaiseLevel(Feature.TRANSACTIONS.level()).toCommand());
+    apply(new KernelCommand.RaiseLevel(Feature.RECORDS_BY_NAME.level()).toCommand());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
-import io.raftwood.level.Feature;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -21,13 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which kinds of requests reach a service, by who sends them and who is at the address. */
 class MisaddressedRequestsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int LEVEL = Feature.PEER_IDENTITY.level();
   private static final Set<PeerMessageKind> ALL = EnumSet.allOf(PeerMessageKind.class);
   private static final Set<PeerMessageKind> ACROSS_CLUSTERS =
       EnumSet.of(
@@ -40,10 +36,10 @@ class MisaddressedRequestsTest {
   private final Set<PeerMessageKind> served = ConcurrentHashMap.newKeySet();
 
   /** A node whose map has {@code meant} at every address. */
-  private record Node(String name, Optional<String> clusterId, Optional<String> meant, int level)
+  private record Node(String name, Optional<String> clusterId, Optional<String> meant)
       implements LocalNode {
-    Node(String name, String clusterId, int level) {
-      this(name, Optional.of(clusterId), Optional.of("n2"), level);
+    Node(String name, String clusterId) {
+      this(name, Optional.of(clusterId), Optional.of("n2"));
     }
 
     @Override
@@ -72,23 +68,17 @@ class MisaddressedRequestsTest {
     serving.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 9})
-  void theNodeThatIsMeantServesWhateverLevelEitherKnows(int level) {
-    asking.identify(new Node("n1", "ours", level));
-    serving.identify(new Node("n2", "ours", LEVEL));
-    assertThat(servedKinds()).isEqualTo(ALL);
-
-    asking.identify(new Node("n1", "ours", LEVEL));
-    serving.identify(new Node("n2", "ours", level));
+  @Test
+  void theNodeThatIsMeantServes() {
+    asking.identify(new Node("n1", "ours"));
+    serving.identify(new Node("n2", "ours"));
     assertThat(servedKinds()).isEqualTo(ALL);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 9})
-  void aNodeOfAnotherClusterCountsAsDown(int level) {
-    asking.identify(new Node("n1", "ours", level));
-    serving.identify(new Node("n2", "theirs", level));
+  @Test
+  void aNodeOfAnotherClusterCountsAsDown() {
+    asking.identify(new Node("n1", "ours"));
+    serving.identify(new Node("n2", "theirs"));
 
     assertThat(servedKinds()).isEqualTo(ACROSS_CLUSTERS);
     assertThat(catchThrowableOfType(CompletionException.class, call(PeerMessageKind.FORWARD)::join))
@@ -97,24 +87,24 @@ class MisaddressedRequestsTest {
 
   @Test
   void soDoesAnotherNodeOfTheSameCluster() {
-    asking.identify(new Node("n1", "ours", LEVEL));
-    serving.identify(new Node("n3", "ours", LEVEL));
+    asking.identify(new Node("n1", "ours"));
+    serving.identify(new Node("n3", "ours"));
 
     assertThat(servedKinds()).isEqualTo(ACROSS_CLUSTERS);
   }
 
   @Test
   void aNewcomerWithoutAMapMeansAnyNodeOfItsCluster() {
-    asking.identify(new Node("n4", Optional.of("ours"), Optional.empty(), 1));
-    serving.identify(new Node("n3", "ours", LEVEL));
+    asking.identify(new Node("n4", Optional.of("ours"), Optional.empty()));
+    serving.identify(new Node("n3", "ours"));
 
     assertThat(servedKinds()).isEqualTo(ALL);
   }
 
   @Test
   void aNodeWithoutAClusterServesOnlyWhatLeadsItToOne() {
-    asking.identify(new Node("n1", "ours", LEVEL));
-    serving.identify(new Node("n2", Optional.empty(), Optional.empty(), 1));
+    asking.identify(new Node("n1", "ours"));
+    serving.identify(new Node("n2", Optional.empty(), Optional.empty()));
 
     assertThat(servedKinds())
         .containsAll(ACROSS_CLUSTERS)
@@ -132,11 +122,8 @@ class MisaddressedRequestsTest {
   }
 
   @Test
-  void requestsWithoutAHeaderAreServedUntilTheLevelIsRaised() {
-    serving.identify(new Node("n2", "ours", LEVEL - 1));
-    assertThat(servedKinds()).isEqualTo(ALL);
-
-    serving.identify(new Node("n2", "ours", LEVEL));
+  void requestsWithoutAHeaderAreRefusedButForThoseOfANewcomer() {
+    serving.identify(new Node("n2", "ours"));
     assertThat(servedKinds())
         .containsAll(ACROSS_CLUSTERS)
         .filteredOn(kind -> !ACROSS_CLUSTERS.contains(kind))

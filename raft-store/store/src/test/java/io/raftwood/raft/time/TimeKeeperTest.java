@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
-import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.peer.PeerService;
@@ -35,7 +35,7 @@ class TimeKeeperTest {
   @Test
   void aSlowStepDoesNotPassForAnOutageWithTheNextLeader(@TempDir Path directory) {
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
-        LocalReplica replica = new LocalReplica(store, Feature.TIME_STEPS.level(), List.of())) {
+        LocalReplica replica = new LocalReplica(store, FeatureLevel.OLDEST_SERVED, List.of())) {
       replica.apply(wall, List.of(new StepTime(0, TimeComparison.MARGIN_MILLIS).toCommand()));
       long beforeOutage = wall;
       wall += DAY;

@@ -13,7 +13,6 @@ import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
