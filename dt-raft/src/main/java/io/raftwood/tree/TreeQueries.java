@@ -1,6 +1,6 @@
 package io.raftwood.tree;
 
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;

@@ -1,7 +1,7 @@
 package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;

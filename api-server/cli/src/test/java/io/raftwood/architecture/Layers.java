@@ -32,7 +32,7 @@ final class Layers extends ArchCondition<JavaClass> {
           "backup cache routing",
           "raft",
           "peer",
-          "change document json storage tls top bench.history",
+          "change document json slot storage tls top bench.history",
           "bytes concurrent level lua memory bench.json");
 
   private record Part(String name, int depth) {}

@@ -1,7 +1,7 @@
 package io.raftwood.tree.model;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 
 /**
  * A tree's name. Ordered by its bytes.

@@ -1,7 +1,7 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;

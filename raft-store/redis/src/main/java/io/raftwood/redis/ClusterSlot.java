@@ -1,7 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 
 /** The slots of Redis Cluster. Its clients go by them; they place no key here. */

@@ -1,8 +1,8 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Layout;
-import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;

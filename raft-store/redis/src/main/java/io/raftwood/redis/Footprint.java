@@ -2,10 +2,10 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.raft.DatabaseKey;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.DatabaseKey;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.List;
 import java.util.Set;
 

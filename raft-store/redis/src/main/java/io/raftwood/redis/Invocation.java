@@ -1,12 +1,12 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.slot.SlotRange;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import java.util.ArrayList;
 import java.util.List;
 

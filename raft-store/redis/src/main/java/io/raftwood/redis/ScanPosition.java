@@ -2,7 +2,7 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Sha256;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;

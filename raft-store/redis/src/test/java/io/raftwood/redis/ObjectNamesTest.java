@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

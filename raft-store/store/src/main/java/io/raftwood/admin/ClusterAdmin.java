@@ -6,7 +6,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import io.raftwood.top.ClusterTop;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.raftwood.admin;
 
 import io.raftwood.cluster.growth.Census;
-import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.raft.Deadline;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

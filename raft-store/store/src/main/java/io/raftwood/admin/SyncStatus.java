@@ -1,6 +1,6 @@
 package io.raftwood.admin;
 
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.slot.RoutingKey;
 import java.util.List;
 
 /**

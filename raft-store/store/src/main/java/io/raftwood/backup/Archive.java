@@ -2,8 +2,8 @@ package io.raftwood.backup;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.slot.SlotRule;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;

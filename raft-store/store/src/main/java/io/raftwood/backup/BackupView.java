@@ -1,9 +1,9 @@
 package io.raftwood.backup;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.Optional;
 
 /**

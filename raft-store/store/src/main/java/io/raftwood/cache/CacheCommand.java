@@ -2,7 +2,7 @@ package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.StrictNumbers;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 
 /**
  * A read of the cache. Immutable; encoded by {@link CacheQueryCodec}; evaluated by {@code

@@ -1,6 +1,6 @@
 package io.raftwood.cluster;
 
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.List;
 
 /**

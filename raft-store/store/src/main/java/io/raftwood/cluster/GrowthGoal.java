@@ -1,7 +1,7 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.slot.RoutingKey;
 
 /**
  * A write to records. Immutable; encoded by {@link KvCommandCodec}; applied by {@code

@@ -1,8 +1,8 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRange;
 import java.util.Optional;
 
 /**

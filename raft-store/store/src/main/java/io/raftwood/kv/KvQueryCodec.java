@@ -28,7 +28,7 @@ import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
 import io.raftwood.raft.Family;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.Optional;
 
 /**

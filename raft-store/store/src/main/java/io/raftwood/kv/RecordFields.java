@@ -11,7 +11,7 @@ import io.raftwood.bytes.MalformedBytesException;
  * Writing throws {@link IllegalArgumentException}, reading {@link MalformedBytesException} when a
  * bound is broken.
  */
-final class RecordFields {
+public final class RecordFields {
   /** Each kind has the tags from its number times this on. */
   static final int TAGS_PER_KIND = 16;
 
@@ -113,7 +113,7 @@ final class RecordFields {
   }
 
   /** Refuses what must not be encoded: in the log it would stop every node. */
-  static void require(boolean condition, String what) {
+  public static void require(boolean condition, String what) {
     if (!condition) {
       throw new IllegalArgumentException(what + " is out of bounds");
     }

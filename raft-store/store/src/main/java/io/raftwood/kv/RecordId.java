@@ -1,9 +1,9 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRule;
 import java.util.Optional;
 
 /**

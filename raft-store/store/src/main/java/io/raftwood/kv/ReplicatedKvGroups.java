@@ -5,7 +5,7 @@ import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

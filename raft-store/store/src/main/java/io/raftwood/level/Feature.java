@@ -55,10 +55,7 @@ public enum Feature {
   DUMPS(7),
   /** One command takes for a blocked client and settles earlier receipts. */
   TAKE_AND_SETTLE(7),
-  /**
-   * Bundles and plain commands are sent with retry keys. This goes by the cluster's level. A group
-   * honours the keys at any level: its own may lag behind, and no earlier build has written any.
-   */
+  /** A command with a retry key that was undone is remembered as such. */
   PLAIN_RETRIES(7),
   /** Databases can be pinned to a slot. */
   PINS(7),
@@ -94,7 +91,7 @@ public enum Feature {
   CHOSEN_SEATS(9),
   /** Heads and totals count the bytes of elements, and leaders measure older objects. */
   BYTE_COUNTS(9),
-  /** JSON documents, and the switch for their commands. */
+  /** JSON documents. */
   JSON(9),
   /** Bloom filters. */
   BLOOM_FILTERS(9),

@@ -1,6 +1,7 @@
 package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.slot.Ownership;
 import java.util.Optional;
 
 /**

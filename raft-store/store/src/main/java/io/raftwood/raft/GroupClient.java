@@ -2,6 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.slot.RoutingKey;
 import java.util.concurrent.CompletableFuture;
 
 /**

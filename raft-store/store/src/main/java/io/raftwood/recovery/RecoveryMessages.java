@@ -13,9 +13,9 @@ import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.recovery.RecoveryPlan.Choice;
+import io.raftwood.slot.Ownership;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.InitialPlacement;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,12 @@ package io.raftwood.recovery;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 import java.util.List;
 import java.util.Optional;
 

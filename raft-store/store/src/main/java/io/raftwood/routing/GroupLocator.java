@@ -1,9 +1,9 @@
 package io.raftwood.routing;
 
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRule;
-import io.raftwood.raft.SlotSpan;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRule;
+import io.raftwood.slot.SlotSpan;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.backup.RestoreResult.Status;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseItem;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ListIndex;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.redis.DatabaseItem;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ListIndex;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;

@@ -2,7 +2,7 @@ package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.GoldenFile;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.List;
 
 /** What the tests of the three codecs of records share: names and values. */

@@ -1,5 +1,8 @@
 package io.raftwood.raft;
 
+import io.raftwood.slot.Crossings;
+import io.raftwood.slot.CutCounts;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package io.raftwood.cli.admin;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

@@ -7,7 +7,7 @@ import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Family;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.raftwood.cli.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.cli.text.Cell;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.raftwood.cli.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

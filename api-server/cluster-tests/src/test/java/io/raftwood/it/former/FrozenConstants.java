@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class FrozenConstants {
   static final List<String> CLASSES =
       List.of(
-          "kv.BloomHeader",
+          "kv.redis.BloomHeader",
           "kv.KvLimits",
           "kv.machine.Eviction",
           "kv.object.DatabaseFlush",

@@ -17,7 +17,7 @@ import io.raftwood.it.workload.ModelWorkload;
 import io.raftwood.it.workload.RecordSteps;
 import io.raftwood.it.workload.TreeWorkload;
 import io.raftwood.it.workload.Workloads;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.raftwood.it.ClusterStatus;
 import io.raftwood.it.LaunchedCluster;
 import io.raftwood.it.Probe;
 import io.raftwood.it.TestSettings;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

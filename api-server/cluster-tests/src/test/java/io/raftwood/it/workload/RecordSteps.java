@@ -7,7 +7,7 @@ import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -9,8 +9,8 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.RoutingKey;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.slot.RoutingKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,7 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Login;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;

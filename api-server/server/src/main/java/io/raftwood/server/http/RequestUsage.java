@@ -1,7 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.RawQuery;

@@ -1,6 +1,5 @@
 package io.raftwood.server.recovery;
 
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.apply.Position;
@@ -10,6 +9,7 @@ import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.raft.jraft.Seeds;
 import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.recovery.SurvivorState;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.DurableFiles;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletStore;

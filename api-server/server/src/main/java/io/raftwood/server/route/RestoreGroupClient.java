@@ -8,10 +8,10 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

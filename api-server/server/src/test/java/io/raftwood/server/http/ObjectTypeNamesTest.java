@@ -3,7 +3,7 @@ package io.raftwood.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.client.access.CredentialCheckTest;

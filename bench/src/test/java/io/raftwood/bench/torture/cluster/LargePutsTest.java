@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

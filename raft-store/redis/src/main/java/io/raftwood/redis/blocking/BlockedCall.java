@@ -1,7 +1,6 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.concurrent.Futures;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -12,6 +11,7 @@ import io.raftwood.redis.Footprint;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.slot.DatabaseKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

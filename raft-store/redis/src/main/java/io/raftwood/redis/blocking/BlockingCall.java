@@ -1,7 +1,7 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;

@@ -1,10 +1,10 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.slot.DatabaseKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

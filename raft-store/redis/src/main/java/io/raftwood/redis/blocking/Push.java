@@ -1,7 +1,6 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
@@ -12,6 +11,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.SortedSetWrite;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.slot.DatabaseKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

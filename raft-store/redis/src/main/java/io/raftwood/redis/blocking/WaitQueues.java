@@ -1,7 +1,7 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
+import io.raftwood.kv.redis.StreamId;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.raft.DatabaseKey;
+import io.raftwood.slot.DatabaseKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,12 +4,12 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.Invocation.Route;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -12,12 +12,12 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectRead.Part;
 import io.raftwood.redis.SetOperation;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 import java.util.Optional;
 
 /** The part of {@link RedisReadCodec} that is about {@link ObjectRead}. */

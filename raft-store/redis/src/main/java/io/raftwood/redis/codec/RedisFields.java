@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisLimits;

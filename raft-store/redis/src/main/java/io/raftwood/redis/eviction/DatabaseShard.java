@@ -1,19 +1,19 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.object.MeasuringWalk;
 import io.raftwood.kv.object.SizeSurvey.Weighed;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;

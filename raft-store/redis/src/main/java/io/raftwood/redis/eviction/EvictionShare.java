@@ -1,6 +1,6 @@
 package io.raftwood.redis.eviction;
 
-import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.redis.DatabaseLimit;
 
 /**
  * How much of a database's excess one group evicts. It is for the groups with the oldest keys, and

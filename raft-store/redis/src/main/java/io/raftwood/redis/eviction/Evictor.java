@@ -1,13 +1,13 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.memory.MemoryPlan;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.Slot;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.slot.Slot;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;

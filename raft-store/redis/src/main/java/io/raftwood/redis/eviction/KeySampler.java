@@ -1,10 +1,10 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.object.ObjectRow;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ForeignRows;
@@ -12,9 +12,9 @@ import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
-import io.raftwood.raft.Ownership;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;

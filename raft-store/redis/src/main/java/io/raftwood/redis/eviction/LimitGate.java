@@ -1,10 +1,9 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
@@ -15,6 +14,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.slot.SlotRule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

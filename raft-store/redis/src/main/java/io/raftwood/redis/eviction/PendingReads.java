@@ -1,6 +1,6 @@
 package io.raftwood.redis.eviction;
 
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;

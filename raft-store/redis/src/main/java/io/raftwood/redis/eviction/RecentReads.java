@@ -2,7 +2,7 @@ package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.row.ObjectKeys;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 
 /**
  * The {@link UseClock} time at which each key was last read, in a set-associative table that

@@ -1,7 +1,7 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.kv.object.SizeSurvey;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageView;
 
 /**

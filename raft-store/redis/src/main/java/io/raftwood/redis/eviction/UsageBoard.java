@@ -1,7 +1,7 @@
 package io.raftwood.redis.eviction;
 
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.DatabaseLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.raftwood.redis.eviction;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.object.ElementSample;
 import io.raftwood.kv.object.ObjectRow;
 import io.raftwood.kv.object.SizeSurvey.Weighed;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.kv.row.ObjectKeys;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

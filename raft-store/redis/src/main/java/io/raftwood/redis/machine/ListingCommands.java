@@ -1,14 +1,13 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.FollowCheckpoints;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.NamesBySlot;
 import io.raftwood.kv.object.StoredKey;
+import io.raftwood.kv.redis.FollowCheckpoints;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
-import io.raftwood.raft.Slot;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.FlushCommand;
@@ -25,6 +24,7 @@ import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.machine.key.KeyWriter;
 import io.raftwood.redis.syntax.CommandParser;
+import io.raftwood.slot.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

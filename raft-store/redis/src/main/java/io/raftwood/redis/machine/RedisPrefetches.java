@@ -1,10 +1,10 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Prefetch;

@@ -1,8 +1,8 @@
 package io.raftwood.redis.pubsub;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ChannelSet;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.ChannelSet;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.function.LongConsumer;

@@ -1,6 +1,6 @@
 package io.raftwood.redis.rdb;
 
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ScoreValue;
 import java.util.function.BiConsumer;
 
 /** Writes a count and then the elements, plainly. A server packs small values as it loads them. */

@@ -3,7 +3,7 @@ package io.raftwood.redis.rdb;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.script.Library;
 import java.io.ByteArrayOutputStream;

@@ -1,11 +1,11 @@
 package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.redis.ElementItem;
 
 /**
- * An element, with name and value as in an {@link io.raftwood.kv.ElementItem}. A string is one
- * element with an empty name.
+ * An element, with name and value as in an {@link io.raftwood.kv.redis.ElementItem}. A string is
+ * one element with an empty name.
  *
  * @param expiryMillis of a hash field; 0 = never
  */

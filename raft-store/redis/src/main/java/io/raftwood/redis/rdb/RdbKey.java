@@ -1,7 +1,7 @@
 package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
+import io.raftwood.kv.redis.StreamId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.BloomHeader;
-import io.raftwood.kv.DatabaseItem;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.redis.BloomHeader;
+import io.raftwood.kv.redis.DatabaseItem;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ObjectType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

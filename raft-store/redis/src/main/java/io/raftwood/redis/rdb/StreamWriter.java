@@ -2,8 +2,8 @@ package io.raftwood.redis.rdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package io.raftwood.redis.rdb;
 
-import static io.raftwood.kv.ObjectType.HASH;
-import static io.raftwood.kv.ObjectType.LIST;
-import static io.raftwood.kv.ObjectType.SET;
-import static io.raftwood.kv.ObjectType.SORTED_SET;
+import static io.raftwood.kv.redis.ObjectType.HASH;
+import static io.raftwood.kv.redis.ObjectType.LIST;
+import static io.raftwood.kv.redis.ObjectType.SET;
+import static io.raftwood.kv.redis.ObjectType.SORTED_SET;
 import static java.util.Map.entry;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.rdb.PackedList.Listpack;
 import io.raftwood.redis.rdb.PackedList.Ziplist;
 import java.nio.file.Path;

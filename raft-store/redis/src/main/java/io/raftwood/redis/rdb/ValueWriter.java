@@ -1,6 +1,6 @@
 package io.raftwood.redis.rdb;
 
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import java.nio.file.Path;
 import java.util.Optional;
 

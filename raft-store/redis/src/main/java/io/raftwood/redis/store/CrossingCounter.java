@@ -1,13 +1,13 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.Crossings;
-import io.raftwood.raft.SlotSpan;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.slot.Crossings;
+import io.raftwood.slot.SlotSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

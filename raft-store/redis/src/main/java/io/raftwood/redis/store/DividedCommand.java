@@ -2,7 +2,6 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -21,6 +20,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.slot.DatabaseKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

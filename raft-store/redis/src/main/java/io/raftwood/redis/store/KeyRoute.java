@@ -1,12 +1,12 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.RoutingKey;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
 

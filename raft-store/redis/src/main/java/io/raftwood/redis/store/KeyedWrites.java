@@ -8,7 +8,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.RetryKeys;
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.slot.RoutingKey;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -1,7 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;

@@ -2,9 +2,9 @@ package io.raftwood.redis.store;
 
 import io.raftwood.kv.KvLimits;
 import io.raftwood.level.LevelLimits;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.slot.SlotRule;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 

@@ -1,7 +1,7 @@
 package io.raftwood.redis.syntax;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.raftwood.redis.syntax;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectRead.ScanElements;

@@ -5,7 +5,7 @@ import static io.raftwood.redis.syntax.CommandParser.read;
 import static io.raftwood.redis.syntax.CommandParser.write;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectRead.Part;
 import io.raftwood.redis.ObjectWrite;

@@ -6,7 +6,7 @@ import static io.raftwood.redis.syntax.CommandParser.store;
 import static io.raftwood.redis.syntax.CommandParser.write;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.ObjectRead;

@@ -1,8 +1,8 @@
 package io.raftwood.redis.syntax;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.raftwood.redis.tracking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseSet;
-import io.raftwood.raft.DatabaseKey;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.CommandFlag;
@@ -13,6 +12,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.ConnectionStore;
+import io.raftwood.slot.DatabaseKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

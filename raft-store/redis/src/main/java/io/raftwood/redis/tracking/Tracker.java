@@ -1,7 +1,7 @@
 package io.raftwood.redis.tracking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

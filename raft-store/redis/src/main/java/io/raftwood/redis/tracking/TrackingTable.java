@@ -3,7 +3,7 @@ package io.raftwood.redis.tracking;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.tracking.Tracker.Entry;
 import java.util.ArrayList;

@@ -8,12 +8,12 @@ import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Ownership;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryBlocking;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.slot.DatabaseKey;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;

@@ -3,10 +3,10 @@ package io.raftwood.redis.blocking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.slot.DatabaseKey;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -4,10 +4,10 @@ import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.slot.DatabaseKey;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;

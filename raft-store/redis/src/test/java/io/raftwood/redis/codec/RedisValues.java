@@ -1,8 +1,7 @@
 package io.raftwood.redis.codec;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.Expiry.Rule;
 import io.raftwood.redis.ObjectRead;
@@ -18,6 +17,7 @@ import io.raftwood.redis.RedisWrite.Pair;
 import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SetOperation;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

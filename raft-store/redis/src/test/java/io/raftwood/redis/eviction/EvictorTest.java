@@ -1,8 +1,8 @@
 package io.raftwood.redis.eviction;
 
-import static io.raftwood.kv.EvictionPolicy.ALLKEYS_LRU;
-import static io.raftwood.kv.EvictionPolicy.NOEVICTION;
-import static io.raftwood.kv.EvictionPolicy.VOLATILE_LRU;
+import static io.raftwood.kv.redis.EvictionPolicy.ALLKEYS_LRU;
+import static io.raftwood.kv.redis.EvictionPolicy.NOEVICTION;
+import static io.raftwood.kv.redis.EvictionPolicy.VOLATILE_LRU;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -10,11 +10,11 @@ import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.cluster.machine.LimitMachine;
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.Eviction;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;

@@ -3,7 +3,7 @@ package io.raftwood.redis.eviction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.Seeds;
-import io.raftwood.kv.EvictionPolicy;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.redis.RedisReply;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

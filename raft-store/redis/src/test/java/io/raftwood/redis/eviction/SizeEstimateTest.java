@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.EvictionPolicy;
 import io.raftwood.kv.machine.DatabaseSize;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.slot.Ownership;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

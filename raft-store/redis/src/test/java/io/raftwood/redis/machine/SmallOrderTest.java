@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.Keyspace;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryShards;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.slot.SlotRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.tracking.TrackingTable.FlushReason;
 import io.raftwood.redis.tracking.TrackingTable.Invalidations;

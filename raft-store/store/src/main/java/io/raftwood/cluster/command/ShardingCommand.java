@@ -4,7 +4,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

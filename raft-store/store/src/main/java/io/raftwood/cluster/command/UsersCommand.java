@@ -4,8 +4,8 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
 import io.raftwood.cluster.user.UserRecord;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.Optional;
 import java.util.Set;
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * tag.
  */
 public final class InitialPlacement {
-  /** The number of slots, as in {@link io.raftwood.raft.Slot}. */
+  /** The number of slots, as in {@link io.raftwood.slot.Slot}. */
   public static final int SLOTS = 1024;
 
   /** The epoch of a new map. */

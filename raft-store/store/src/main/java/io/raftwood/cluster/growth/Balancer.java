@@ -5,7 +5,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.placement.Swap;
 import io.raftwood.cluster.placement.ZoneRule;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

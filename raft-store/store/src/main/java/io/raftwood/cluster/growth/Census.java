@@ -4,7 +4,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.placement.PlanRefusedException;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

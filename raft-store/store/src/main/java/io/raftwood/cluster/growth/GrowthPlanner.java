@@ -11,7 +11,7 @@ import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.raftwood.cluster.growth;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.raftwood.cluster.growth;
 
-import io.raftwood.raft.CutCounts;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.CutCounts;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.List;

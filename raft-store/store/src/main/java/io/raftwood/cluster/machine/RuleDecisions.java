@@ -6,7 +6,7 @@ import io.raftwood.cluster.RuleChange.Stage;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRule;
 import java.util.function.UnaryOperator;
 
 /** Applies the steps of a slot rule change to the map. Apply thread only; deterministic. */

@@ -1,8 +1,8 @@
 package io.raftwood.cluster.user;
 
 import io.raftwood.bytes.NameRule;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.kv.FollowCheckpoints;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.FollowCheckpoints;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import java.util.List;

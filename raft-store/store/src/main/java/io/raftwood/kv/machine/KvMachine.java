@@ -1,13 +1,13 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ExpiryCounts;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RowKeys;

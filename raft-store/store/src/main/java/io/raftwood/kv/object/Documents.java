@@ -5,8 +5,8 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.document.JsonParser;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ObjectType;
 import java.util.Optional;
 
 /** A JSON document is an object with one element, which has no name: its compact text. */

@@ -1,6 +1,6 @@
 package io.raftwood.kv.object;
 
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageView;

@@ -2,9 +2,9 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.row.Databases;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageView;

@@ -1,7 +1,7 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.redis.ListEnd;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;

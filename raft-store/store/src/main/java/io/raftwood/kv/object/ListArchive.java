@@ -6,9 +6,9 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ListEnd;
-import io.raftwood.kv.ListIndex;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ListEnd;
+import io.raftwood.kv.redis.ListIndex;
 import java.util.List;
 import java.util.Optional;
 

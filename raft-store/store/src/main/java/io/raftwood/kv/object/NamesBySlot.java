@@ -1,14 +1,14 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordLocation;
 import io.raftwood.kv.row.RowKeys;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.storage.StorageBatch;

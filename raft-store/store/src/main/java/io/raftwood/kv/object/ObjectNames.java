@@ -2,11 +2,11 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.ObjectKeys;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.KeyRange;

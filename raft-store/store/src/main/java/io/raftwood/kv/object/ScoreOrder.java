@@ -1,7 +1,7 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;

@@ -1,7 +1,7 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.storage.StorageCursor;
 
 /** A walk over members of a sorted set in the order of their scores. Begins before the first. */

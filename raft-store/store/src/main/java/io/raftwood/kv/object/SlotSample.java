@@ -2,8 +2,8 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.row.ForeignRows;
-import io.raftwood.raft.Ownership;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;

@@ -2,9 +2,9 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Pending;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.storage.StorageBatch;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ListEnd;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ListEnd;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import java.util.List;
 import java.util.Optional;

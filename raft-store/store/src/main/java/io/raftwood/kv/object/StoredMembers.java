@@ -1,8 +1,8 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;

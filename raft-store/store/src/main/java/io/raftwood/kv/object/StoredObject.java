@@ -2,9 +2,9 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.ObjectKeys;

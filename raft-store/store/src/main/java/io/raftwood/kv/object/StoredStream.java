@@ -2,10 +2,10 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Counters;
-import io.raftwood.kv.StreamPart.Entry;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Counters;
+import io.raftwood.kv.redis.StreamPart.Entry;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;

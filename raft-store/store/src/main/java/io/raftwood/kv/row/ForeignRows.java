@@ -2,7 +2,7 @@ package io.raftwood.kv.row;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageCursor;
 
 /**

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;

@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.zip.CRC32C;
 
 /**

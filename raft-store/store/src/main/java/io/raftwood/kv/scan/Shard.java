@@ -2,8 +2,8 @@ package io.raftwood.kv.scan;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.slot.RoutingKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

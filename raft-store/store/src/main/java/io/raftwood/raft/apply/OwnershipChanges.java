@@ -1,8 +1,8 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.raft.Ownership;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.StorageView;
 
 /** The transitions of a group's {@link Ownership} under kernel commands. Pure functions. */

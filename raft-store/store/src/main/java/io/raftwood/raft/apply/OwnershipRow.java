@@ -1,7 +1,7 @@
 package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;

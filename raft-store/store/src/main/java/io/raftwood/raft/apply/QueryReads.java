@@ -1,8 +1,8 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import java.util.function.Function;

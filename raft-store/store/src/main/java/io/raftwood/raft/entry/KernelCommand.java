@@ -9,11 +9,11 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
+import io.raftwood.slot.Ownership;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 
 /**

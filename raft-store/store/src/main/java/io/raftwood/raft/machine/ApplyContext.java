@@ -2,7 +2,7 @@ package io.raftwood.raft.machine;
 
 import io.raftwood.change.ChangeSink;
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageBatch;
 
 /**

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.ChangedRows;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;

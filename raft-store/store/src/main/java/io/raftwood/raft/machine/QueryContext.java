@@ -1,7 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.level.FeatureLevel;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageView;
 
 /**

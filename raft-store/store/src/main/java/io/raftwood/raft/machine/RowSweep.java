@@ -1,7 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Ownership;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.KeyRange;
 import java.util.Optional;
 import java.util.function.BiPredicate;

@@ -7,7 +7,7 @@ import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.fixtures.Formations;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,8 +10,8 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 import java.util.Optional;
 import java.util.SplittableRandom;
 

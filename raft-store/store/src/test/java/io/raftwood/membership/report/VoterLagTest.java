@@ -9,7 +9,7 @@ import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
-import io.raftwood.raft.RoutingKey;
+import io.raftwood.slot.RoutingKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

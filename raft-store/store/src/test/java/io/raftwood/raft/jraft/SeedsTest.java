@@ -3,11 +3,11 @@ package io.raftwood.raft.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.SlotRule;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletStore;

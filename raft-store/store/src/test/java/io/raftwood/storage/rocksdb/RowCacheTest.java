@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.slot.Slot;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ListIndex;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ListIndex;
+import io.raftwood.kv.redis.ScoreValue;
 import java.util.regex.Pattern;
 
 /** The export lines of Redis objects' elements; see {@link ItemLines}. Pure functions. */

@@ -2,11 +2,11 @@ package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ListIndex;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ListIndex;
+import io.raftwood.kv.redis.ObjectType;
 
 /** What a line of an export, or an item of a backup, adds to a cluster. */
 public sealed interface ImportItem {

@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer.item;
 
-import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.redis.ElementItem;
 
 /** Takes the records and elements that an import has read. */
 public interface ItemSink {

@@ -2,10 +2,10 @@ package io.raftwood.cli.transfer.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.transfer.item.ItemSink;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.ObjectType;
 import java.util.Map;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.raftwood.cli.transfer.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayDeque;

@@ -4,7 +4,7 @@ import io.raftwood.cluster.user.Login;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.access.Authentication;

@@ -4,13 +4,13 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SlotRules;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.response.HashTagsResponse;
 import io.raftwood.server.response.RuleProgress;
+import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.raftwood.server.http.hustdb;
 
 import io.raftwood.kv.KvLimits;
-import io.raftwood.raft.Slot;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.RequestParameters;
+import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRange;
 
 /**
  * The parameters that hustdb's listings have in common.

@@ -3,13 +3,13 @@ package io.raftwood.server.http.hustdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
-import io.raftwood.raft.Slot;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.slot.Slot;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.raftwood.server.http.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonWriter;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;

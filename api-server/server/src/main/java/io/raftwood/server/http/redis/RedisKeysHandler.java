@@ -2,9 +2,9 @@ package io.raftwood.server.http.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonWriter;
-import io.raftwood.kv.DatabaseSet;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.GlobPattern;

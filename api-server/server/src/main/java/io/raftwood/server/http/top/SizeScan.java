@@ -3,7 +3,7 @@ package io.raftwood.server.http.top;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;

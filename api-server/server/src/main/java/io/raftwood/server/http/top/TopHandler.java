@@ -1,7 +1,7 @@
 package io.raftwood.server.http.top;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;

@@ -6,7 +6,7 @@ import io.raftwood.change.Change;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;

@@ -3,8 +3,8 @@ package io.raftwood.server.redis.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;

@@ -1,7 +1,7 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.DatabaseLimit;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.redis.RedisVersion;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.tracking.TrackingTable;

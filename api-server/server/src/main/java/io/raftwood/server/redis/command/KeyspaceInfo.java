@@ -2,7 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;

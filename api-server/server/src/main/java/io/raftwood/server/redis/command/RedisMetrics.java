@@ -6,7 +6,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.server.client.Outcome;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.raftwood.server.redis.command;
 
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;

@@ -1,6 +1,6 @@
 package io.raftwood.server.redis.session;
 
-import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.redis.eviction.LimitGate;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -1,8 +1,8 @@
 package io.raftwood.server.redis.session;
 
 import io.raftwood.cluster.user.Role;
-import io.raftwood.kv.ChannelSet;
-import io.raftwood.kv.DatabaseSet;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.pubsub.Delivery;
 import io.raftwood.redis.pubsub.KeyspaceNotifications;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;

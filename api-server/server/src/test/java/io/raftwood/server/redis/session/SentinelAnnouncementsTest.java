@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.kv.ExpiryCounts;
+import io.raftwood.kv.redis.ExpiryCounts;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.TestRedis;

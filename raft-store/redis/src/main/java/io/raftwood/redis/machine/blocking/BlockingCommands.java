@@ -2,7 +2,7 @@ package io.raftwood.redis.machine.blocking;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;

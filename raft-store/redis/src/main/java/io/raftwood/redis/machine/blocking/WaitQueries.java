@@ -1,11 +1,11 @@
 package io.raftwood.redis.machine.blocking;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.FoundStream;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.StreamId;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.RedisReply;

@@ -2,12 +2,12 @@ package io.raftwood.redis.machine.bloom;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.BloomHeader;
-import io.raftwood.kv.BloomHeader.Layer;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.BloomArchive;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.BloomHeader;
+import io.raftwood.kv.redis.BloomHeader.Layer;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.RedisReply;

@@ -2,7 +2,6 @@ package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
-import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InternalCommand;
@@ -14,6 +13,7 @@ import io.raftwood.redis.syntax.CommandParser;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.redis.syntax.Replay;
+import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.raftwood.redis.machine.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundKey;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;

@@ -4,9 +4,9 @@ import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
 import static io.raftwood.redis.CommandFlag.OPTIONAL_DESTINATION;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SortedSetWrite;

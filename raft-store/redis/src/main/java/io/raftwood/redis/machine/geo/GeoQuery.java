@@ -2,8 +2,8 @@ package io.raftwood.redis.machine.geo;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.command.CommandContext;

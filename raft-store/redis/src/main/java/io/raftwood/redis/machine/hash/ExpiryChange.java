@@ -2,11 +2,11 @@ package io.raftwood.redis.machine.hash;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.FoundObject.Field;
 import io.raftwood.kv.object.PurgeBudget;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.ExpireWhen;

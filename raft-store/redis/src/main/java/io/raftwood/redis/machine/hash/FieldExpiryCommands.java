@@ -9,9 +9,9 @@ import static io.raftwood.redis.CommandFlag.STORES_ARGUMENTS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisReply;

@@ -2,10 +2,10 @@ package io.raftwood.redis.machine.json;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Documents;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.level.Feature;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;

@@ -2,8 +2,8 @@ package io.raftwood.redis.machine.json;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.document.JsonParser;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisLimits;

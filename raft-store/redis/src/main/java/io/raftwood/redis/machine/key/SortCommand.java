@@ -6,13 +6,13 @@ import static io.raftwood.redis.CommandFlag.UNDECLARED_KEYS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ListEnd;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredList;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ListEnd;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
 import io.raftwood.redis.RedisDoubles;

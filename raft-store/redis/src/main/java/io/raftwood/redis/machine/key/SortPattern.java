@@ -2,8 +2,8 @@ package io.raftwood.redis.machine.key;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundKey;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.machine.command.CommandContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.raftwood.redis.machine.list;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.redis.ListEnd;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisSyntaxException;

@@ -1,16 +1,16 @@
 package io.raftwood.redis.machine.list;
 
-import static io.raftwood.kv.ListEnd.LEFT;
-import static io.raftwood.kv.ListEnd.RIGHT;
+import static io.raftwood.kv.redis.ListEnd.LEFT;
+import static io.raftwood.kv.redis.ListEnd.RIGHT;
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
 import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.StoredList;
+import io.raftwood.kv.redis.ListEnd;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisErrors;

@@ -1,9 +1,9 @@
 package io.raftwood.redis.machine.list;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ListEnd;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundList;
+import io.raftwood.kv.redis.ListEnd;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;

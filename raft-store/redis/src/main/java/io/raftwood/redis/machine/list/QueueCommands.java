@@ -1,7 +1,7 @@
 package io.raftwood.redis.machine.list;
 
-import static io.raftwood.kv.ListEnd.LEFT;
-import static io.raftwood.kv.ListEnd.RIGHT;
+import static io.raftwood.kv.redis.ListEnd.LEFT;
+import static io.raftwood.kv.redis.ListEnd.RIGHT;
 import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.CommandFlag.ENQUEUES;
 import static io.raftwood.redis.CommandFlag.FILLS_QUEUE;
@@ -12,9 +12,9 @@ import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.object.StoredList;
+import io.raftwood.kv.redis.ListEnd;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisReply;

@@ -1,12 +1,12 @@
 package io.raftwood.redis.machine.set;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.ObjectNames;
 import io.raftwood.kv.object.RandomName;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisDoubles;

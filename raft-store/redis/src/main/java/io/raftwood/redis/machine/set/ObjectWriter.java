@@ -2,8 +2,8 @@ package io.raftwood.redis.machine.set;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.ObjectWrite.PopMembers;

@@ -1,9 +1,9 @@
 package io.raftwood.redis.machine.set;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.SetOperation;
 import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.command.WorkLimit;

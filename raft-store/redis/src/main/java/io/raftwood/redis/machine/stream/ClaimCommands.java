@@ -7,12 +7,12 @@ import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Entry;
-import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Entry;
+import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;

@@ -7,10 +7,10 @@ import static io.raftwood.redis.machine.stream.StreamReplies.number;
 import static io.raftwood.redis.machine.stream.StreamReplies.text;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.StoredGroup;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;

@@ -8,12 +8,12 @@ import static io.raftwood.redis.machine.stream.StreamReplies.number;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Counters;
-import io.raftwood.kv.StreamPart.Entry;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Counters;
+import io.raftwood.kv.redis.StreamPart.Entry;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;

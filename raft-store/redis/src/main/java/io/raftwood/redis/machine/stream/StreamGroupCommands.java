@@ -5,11 +5,11 @@ import static io.raftwood.redis.machine.stream.StreamReplies.number;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;

@@ -6,9 +6,9 @@ import static io.raftwood.redis.machine.stream.StreamReplies.number;
 import static io.raftwood.redis.machine.stream.StreamReplies.text;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
+import io.raftwood.kv.redis.StreamId;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;

@@ -7,14 +7,14 @@ import static io.raftwood.redis.CommandFlag.RETURNS_DATA;
 import static io.raftwood.redis.CommandFlag.TAKES_JOBS;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Entry;
-import io.raftwood.kv.StreamPart.Pending;
 import io.raftwood.kv.object.ConsumerGroup;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Entry;
+import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
 import io.raftwood.redis.RedisReply;

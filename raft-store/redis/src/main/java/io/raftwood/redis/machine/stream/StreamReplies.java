@@ -1,9 +1,9 @@
 package io.raftwood.redis.machine.stream;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
-import io.raftwood.kv.StreamPart;
-import io.raftwood.kv.StreamPart.Entry;
+import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
+import io.raftwood.kv.redis.StreamPart.Entry;
 import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;

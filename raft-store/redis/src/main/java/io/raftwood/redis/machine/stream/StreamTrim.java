@@ -1,8 +1,8 @@
 package io.raftwood.redis.machine.stream;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.StreamId;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.StreamId;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisSyntaxException;

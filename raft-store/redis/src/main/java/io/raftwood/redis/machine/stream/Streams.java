@@ -2,11 +2,11 @@ package io.raftwood.redis.machine.stream;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.object.FoundStream;
 import io.raftwood.kv.object.StoredGroup;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.object.StoredStream;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.command.CommandContext;

@@ -1,10 +1,10 @@
 package io.raftwood.redis.machine.zset;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.ScoreOrder;
 import io.raftwood.kv.object.ScoredMembers;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;

@@ -1,10 +1,10 @@
 package io.raftwood.redis.machine.zset;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.redis.Combination;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.Combination.Sum;

@@ -1,7 +1,7 @@
 package io.raftwood.redis.machine.zset;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.Combination;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.Combination.Sum;

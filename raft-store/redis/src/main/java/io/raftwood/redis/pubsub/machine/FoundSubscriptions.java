@@ -3,7 +3,7 @@ package io.raftwood.redis.pubsub.machine;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.kv.ChannelSet;
+import io.raftwood.kv.redis.ChannelSet;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.pubsub.StepLimit;

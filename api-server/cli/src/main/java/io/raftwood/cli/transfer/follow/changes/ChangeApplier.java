@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer.follow.changes;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.raft.DatabaseKey;
+import io.raftwood.slot.DatabaseKey;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;

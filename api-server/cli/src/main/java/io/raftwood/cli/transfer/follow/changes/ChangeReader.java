@@ -1,7 +1,6 @@
 package io.raftwood.cli.transfer.follow.changes;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.DatabaseKey;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GlobPattern;
@@ -9,6 +8,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.slot.DatabaseKey;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.raftwood.cli.transfer.follow.changes;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.CommandTable;

@@ -1,4 +1,4 @@
-package io.raftwood.raft;
+package io.raftwood.slot;
 
 import io.raftwood.bytes.Bytes;
 

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

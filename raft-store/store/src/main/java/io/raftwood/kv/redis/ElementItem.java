@@ -1,9 +1,11 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.RecordFields;
 
 /**
  * An element of an object, with the object's metadata, as backups, exports and imports carry it;

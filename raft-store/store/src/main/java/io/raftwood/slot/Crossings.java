@@ -1,6 +1,6 @@
-package io.raftwood.raft;
+package io.raftwood.slot;
 
-import io.raftwood.raft.CutCounts.Kind;
+import io.raftwood.slot.CutCounts.Kind;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;

@@ -1,5 +1,6 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
+import io.raftwood.kv.KvLimits;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;

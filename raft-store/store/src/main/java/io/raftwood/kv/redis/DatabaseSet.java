@@ -1,6 +1,7 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import io.raftwood.bytes.Layout;
+import io.raftwood.kv.KvLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

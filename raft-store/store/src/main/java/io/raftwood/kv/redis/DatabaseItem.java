@@ -1,13 +1,16 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.RecordKind;
 
 /**
  * An item of a backup, export or import with its Redis database; specified in {@code
  * docs/internals/formats}. Items of database 0 have no header.
  *
- * @param item a {@link RecordItem} or an {@link ElementItem}; outside database 0 none of a table
+ * @param item a {@link io.raftwood.kv.RecordItem} or an {@link ElementItem}; outside database 0
+ *     none of a table
  */
 public record DatabaseItem(int database, Bytes item) {
 

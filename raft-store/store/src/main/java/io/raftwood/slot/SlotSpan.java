@@ -1,4 +1,4 @@
-package io.raftwood.raft;
+package io.raftwood.slot;
 
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 /** An end of a list. */
 public enum ListEnd {

@@ -1,8 +1,9 @@
-package io.raftwood.raft;
+package io.raftwood.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.TakenCounts;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.redis;
 
 import java.util.Locale;
 import java.util.Optional;
