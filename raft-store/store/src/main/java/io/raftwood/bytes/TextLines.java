@@ -185,7 +185,7 @@ public final class TextLines implements Closeable {
     if (encoding.mark() == 0 && has('\0', Math.min(from + length + 2, to))) {
       throw new UnreadableTextException(
           at(1)
-              + " has a zero byte, as binary data and UTF-16 without a byte-order mark do;"
+              + " has or is followed by a zero byte, as binary data and UTF-16 without a byte-order mark do;"
               + " save it as UTF-8 text");
     }
     if (from + length == to && has('\r', to - encoding.unit())) {

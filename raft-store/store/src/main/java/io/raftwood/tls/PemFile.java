@@ -33,6 +33,9 @@ import java.util.regex.Pattern;
 public final class PemFile {
   private static final int BYTES_MAX = 1 << 20;
 
+  /** What UTF-16 looks like when it is read as UTF-8, and the dashes of a block the other way. */
+  private static final Pattern OTHER_ENCODING = Pattern.compile("\\x00|\\x{2d2d}{2}");
+
   /** A comment line; blanks or a byte-order mark may precede it. */
   private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\ufeff]{0,80}#.*");
 
@@ -142,7 +145,11 @@ public final class PemFile {
         throw new BadCertificateException(file + ": longer than 1 MiB, so it is not a PEM file");
       }
       try (TextLines text = TextLines.of(file, BYTES_MAX)) {
-        return COMMENT.matcher(text.wholeLeniently()).replaceAll("");
+        String whole = text.wholeLeniently();
+        if (OTHER_ENCODING.matcher(whole).find()) {
+          throw new BadCertificateException(file + ": mixes UTF-8 and UTF-16; save it as UTF-8");
+        }
+        return COMMENT.matcher(whole).replaceAll("");
       }
     } catch (UnreadableTextException e) {
       throw new BadCertificateException(e.getMessage() + " (a PEM file is expected)", e);

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -57,6 +58,20 @@ class PemFileTest {
     assertThatExceptionOfType(BadCertificateException.class)
         .isThrownBy(() -> PemFile.certificates(returns))
         .withMessageContaining("(CR) alone");
+  }
+
+  @Test
+  void filesOfTwoEncodingsThatWereConcatenatedLoseNoCertificateSilently() throws IOException {
+    byte[] plain = Files.readAllBytes(NODE.ca());
+    byte[] wide = ("\ufeff" + Files.readString(NODE.certificate())).getBytes(UTF_16LE);
+    for (byte[][] parts : new byte[][][] {{plain, wide}, {wide, plain}}) {
+      Path mixed = Files.write(dir.resolve("mixed"), parts[0]);
+      Files.write(mixed, parts[1], StandardOpenOption.APPEND);
+
+      assertThatExceptionOfType(BadCertificateException.class)
+          .isThrownBy(() -> PemFile.certificates(mixed))
+          .withMessageContaining("mixes UTF-8 and UTF-16");
+    }
   }
 
   @Test
