@@ -63,7 +63,7 @@ public final class WarmUpStatus {
         && !board.warming().contains(node.name());
   }
 
-  /** Tells all nodes while this one warms up. Older builds reject the message. */
+  /** Tells all nodes while this one warms up. */
   public void tell(PeerTransport transport) {
     if (warming.getAsBoolean()) {
       WarmingNodes.tell(self, nodes.get(), transport, TELL_TIME);

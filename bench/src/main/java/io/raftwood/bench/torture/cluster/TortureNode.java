@@ -60,7 +60,7 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     values.put("http.port", Integer.toString(address.httpPort()));
     values.put("raft.host", raftHost(shape));
     values.put("raft.port", Integer.toString(address.raftPort()));
-    // Only if the run has asked for it: older builds do not know this setting.
+    // Only if the run has asked for it.
     values.computeIfPresent(REDIS_PORT, (name, any) -> Integer.toString(address.redisPort()));
     values.put("cluster.data-groups", Integer.toString(shape.groups()));
     values.put(

@@ -18,8 +18,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The nodes that were just started and are still slow. Such a node says so with each report, in a
- * message of its own: older builds drop a report with a field that they do not know. A node that
- * sends none counts as warm. Thread-safe; no method blocks.
+ * message of its own. A node that sends none counts as warm. Thread-safe; no method blocks.
  */
 public final class WarmingNodes implements PeerService {
   /** How long a node counts as warming after it has said so: the time of three reports. */

@@ -89,7 +89,7 @@ public record Transaction(
     return new Transaction(Size.LARGE, conditions, steps, List.of(), 0);
   }
 
-  /** With a work limit, which only the builds of feature level 7 can decode. */
+  /** With a work limit of its own. */
   public Transaction withWorkMax(long limit) {
     return limit == workMax ? this : new Transaction(size, conditions, then, otherwise, limit);
   }

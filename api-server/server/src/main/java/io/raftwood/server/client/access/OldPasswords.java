@@ -68,9 +68,7 @@ public final class OldPasswords {
     survey = cluster;
   }
 
-  /**
-   * The use of each of {@code passwords}. Below feature level 8 there is none, so no node is asked.
-   */
+  /** The use of each of {@code passwords}. */
   public CompletableFuture<List<PasswordUse>> useOf(List<PasswordHash> passwords) {
     return passwords.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
