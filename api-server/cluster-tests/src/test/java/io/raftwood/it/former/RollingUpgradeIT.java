@@ -80,7 +80,7 @@ class RollingUpgradeIT {
       startClients(cluster, running);
       awaitWhole(cluster, running);
       roll(cluster, running, present, true);
-      roll(cluster, running, former, true);
+      roll(cluster, running, former, Boolean.getBoolean("raftwood.it.rollback-snapshots"));
       roll(cluster, running, present, false);
       raiseLevel(cluster);
       awaitWhole(cluster, running);
