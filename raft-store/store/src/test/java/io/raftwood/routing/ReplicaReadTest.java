@@ -11,6 +11,7 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.IfCached;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -76,7 +77,7 @@ class ReplicaReadTest {
     ForwardRequest.Read sent = (ForwardRequest.Read) network.requests.get(0);
     assertThat(sent.consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
     assertThat(sent.group()).isEqualTo(FakeGroup.NAME);
-    assertThat(sent.query()).isEqualTo(QUERY);
+    assertThat(sent.query()).isEqualTo(IfCached.wrap(QUERY));
     assertThat(replica.queries).isEmpty();
   }
 

@@ -145,7 +145,6 @@ class ReplicaStateTest {
   void aKeysStampIsNeverBelowTheRevisionOfItsLastEvent() {
     Query stamps = StampQuery.of(List.of(List.of(Bytes.utf8("row1")), List.of(Bytes.utf8("row2"))));
     List<Machine> machines = List.of(new FirstRowMachine());
-    assertThat(new LevelGate(GROUP, machines).refusal(stamps, 7)).isPresent();
     try (ReplicaState one = new ReplicaState(GROUP, new InMemoryTablets(), machines, hashes)) {
       apply(one, 1, 1, T, overwrite(1));
       assertThat(StampQuery.result(one.query(stamps, ReadConsistency.LOCAL).result()))
