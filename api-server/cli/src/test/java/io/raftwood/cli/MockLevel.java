@@ -17,17 +17,19 @@ public final class MockLevel {
         exchange -> respond(exchange, FeatureLevel.OLDEST_SERVED, FeatureLevel.OLDEST_SERVED));
   }
 
-  /** Responds as a node does whose build supports {@code newest}. */
+  /** Responds as a node does whose build supports {@code newest}. The first had no such gauges. */
   public static void respond(HttpExchange exchange, int level, int newest) throws IOException {
-    byte[] body =
-        """
+    String metrics =
+        newest == FeatureLevel.FIRST
+            ? "# TYPE raftwood_term gauge\nraftwood_term 1.0\n"
+            : """
         # TYPE raftwood_feature_level gauge
         raftwood_feature_level %d.0
         # TYPE raftwood_feature_level_newest gauge
         raftwood_feature_level_newest %d.0
         """
-            .formatted(level, newest)
-            .getBytes(StandardCharsets.US_ASCII);
+                .formatted(level, newest);
+    byte[] body = metrics.getBytes(StandardCharsets.US_ASCII);
     try (exchange) {
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);

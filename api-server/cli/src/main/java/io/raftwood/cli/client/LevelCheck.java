@@ -79,14 +79,17 @@ final class LevelCheck {
 
   private static void requireHighEnough(String endpoint, Node node, ApiResponse metrics)
       throws IOException {
-    OptionalInt newest = gauge(metrics, NEWEST);
-    if (newest.isPresent() && newest.getAsInt() < FeatureLevel.OLDEST_SERVED) {
+    if (!metrics.text().contains("\nraftwood_")) {
+      return;
+    }
+    int newest = gauge(metrics, NEWEST).orElse(FeatureLevel.FIRST);
+    if (newest < FeatureLevel.OLDEST_SERVED) {
       throw refusal(
-          endpoint + " runs a release that supports only feature level " + newest.getAsInt(),
+          endpoint + " runs a release that supports only feature level " + newest,
           "upgrade the cluster");
     }
     // Until it is ready, a node may not have replayed the last raise, or not have seen the first.
-    if (newest.isPresent() && node.get("/readyz").ok()) {
+    if (node.get("/readyz").ok()) {
       int level = gauge(node.get("/metrics"), LEVEL).orElse(FeatureLevel.OLDEST_SERVED);
       if (level < FeatureLevel.OLDEST_SERVED) {
         throw refusal(

@@ -86,6 +86,14 @@ class LevelCheckTest {
   }
 
   @Test
+  void aBuildWithoutLevelsIsRefused() throws IOException {
+    CliRun run = run("kv put k v", node(FeatureLevel.FIRST, FeatureLevel.FIRST, true));
+
+    assertThat(run.err()).contains("supports only feature level 1");
+    assertThat(seen).doesNotContain("POST /put");
+  }
+
+  @Test
   void aNodeThatHasNotReplayedItsLogIsNotTakenForOld() throws IOException {
     assertThat(run("kv get k", node(FeatureLevel.FIRST, FLOOR, false)).exitCode()).isZero();
   }
