@@ -41,17 +41,19 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
 
   /** Takes the lead, and brings the group to what {@code plan} says. */
   void recover(RecoveryPlan plan) {
+    // The attempts to raise an old group can fill a gap in its log unnoticed.
+    boolean old = replica.level() < FeatureLevel.OLDEST_SERVED;
     BusyReplica.whenFree(replica.control()::voteAlone);
     await(() -> replica.status().role() == ReplicaStatus.Role.LEADER, "elected no leader");
-    await(() -> replica.level() >= FeatureLevel.OLDEST_SERVED, "was not raised");
     boolean lost = LostEntries.pass(replica, Deadline.after(STEP_TIME));
+    await(() -> replica.level() >= FeatureLevel.OLDEST_SERVED, "was not raised");
     if (replica.group().equals(ClusterMap.META_GROUP)) {
       tell(plan.command());
     } else {
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));
     }
     BusyReplica.whenFree(replica.control()::snapshot);
-    if (lost || plan.sharding().isPresent()) {
+    if (lost || old || plan.sharding().isPresent()) {
       // The second snapshot truncates the log that the first one replaces. No other replica may
       // take a seed from a split in that log.
       BusyReplica.whenFree(replica.control()::snapshot);
