@@ -2,6 +2,7 @@ package io.raftwood.server.member;
 
 import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cache.machine.CacheMachine;
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.control.MetaLevel;
@@ -116,18 +117,16 @@ public final class NodeLevels implements MetaLevel {
     if (beginning()) {
       return Optional.of("the new cluster is about to be raised");
     }
-    return floor
-        .obstacle()
-        .or(
-            () ->
-                replicas.replicas().stream()
-                    .filter(replica -> replica.level() < FeatureLevel.OLDEST_SERVED)
-                    .findFirst()
-                    .map(
-                        replica ->
-                            replica.group()
-                                + " has not reached level "
-                                + FeatureLevel.OLDEST_SERVED));
+    return floor.obstacle().or(this::awaitedRaise);
+  }
+
+  /** The cache, and a group without a leader, are judged by checks that can excuse them. */
+  private Optional<String> awaitedRaise() {
+    return replicas.replicas().stream()
+        .filter(replica -> replica.level() < FeatureLevel.OLDEST_SERVED)
+        .filter(replica -> !CacheRoster.names(replica.group()) && replica.leader().isPresent())
+        .findFirst()
+        .map(replica -> replica.group() + " has not reached level " + FeatureLevel.OLDEST_SERVED);
   }
 
   /** Whether a new cluster awaits its first raise. Founders note the newest level beforehand. */
