@@ -36,6 +36,10 @@ class FirstElectionIT {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
       awaitFirstVoterLeads(cluster);
       cluster.stop(2);
+      Await.until(
+          InProcessCluster.PATIENCE,
+          cluster::describe,
+          () -> LevelFloor.isReached(cluster.replica(0).level()));
       ReplicaCalls.put(cluster, 0, "k", "v");
       cluster.stop(0);
       DurableFiles.deleteTree(directory.resolve("node0"));
