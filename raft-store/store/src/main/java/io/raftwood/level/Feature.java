@@ -96,7 +96,10 @@ public enum Feature {
   /** Bloom filters. */
   BLOOM_FILTERS(9),
   /** Libraries of functions: {@code FUNCTION} and {@code FCALL}. */
-  FUNCTIONS(9);
+  FUNCTIONS(9),
+
+  /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */
+  EXACT_JSON(10);
 
   private final int level;
 

@@ -4,9 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.json.JsonValue.Kind;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The merge patch of RFC 7396. Members keep their places, and new ones go to the end. */
 public final class JsonMerge {
@@ -25,6 +30,71 @@ public final class JsonMerge {
     JsonMerge merge = new JsonMerge();
     merge.write(target, patch);
     return JsonValue.of(merge.out.toBytes(), patch.steps);
+  }
+
+  /**
+   * Merges {@code patch} into each match, from the outside in: a match within another one gets it
+   * too, if it is still there.
+   */
+  public static void mergeEach(JsonEdit edit, List<JsonValue> matches, JsonValue patch) {
+    NavigableMap<Integer, JsonValue> byStart = new TreeMap<>();
+    matches.forEach(match -> byStart.put(match.start, match));
+    int end = 0;
+    for (JsonValue match : byStart.values()) {
+      if (match.start >= end) {
+        end = match.end();
+        JsonMerge merge = new JsonMerge();
+        merge.writeNested(match, match, byStart.navigableKeySet(), patch);
+        edit.replace(match, JsonEdit.Fragment.of(JsonValue.of(merge.out.toBytes(), patch.steps)));
+      }
+    }
+  }
+
+  /** {@code now} is what the merges around it have made of {@code old}. */
+  private void writeNested(
+      JsonValue old, JsonValue now, NavigableSet<Integer> matches, JsonValue patch) {
+    JsonValue next = matches.contains(old.start) ? merged(Optional.of(now), patch) : now;
+    if (next.kind() != old.kind() || !hasAny(matches, old.start + 1, old.end())) {
+      out.value(next);
+      return;
+    }
+    boolean isObject = old.kind() == Kind.OBJECT;
+    Map<Bytes, JsonValue> withMatches = new HashMap<>();
+    int index = 0;
+    for (JsonValue child : old) {
+      patch.steps.accept(STEPS_PER_MEMBER);
+      if (hasAny(matches, child.start, child.end())) {
+        MemoryMeter.use((long) MEMBER_BYTES + child.start - child.nameStart);
+        withMatches.put(label(child, index), child);
+      }
+      index++;
+    }
+    out.add(isObject ? '{' : '[');
+    index = 0;
+    for (JsonValue child : next) {
+      patch.steps.accept(STEPS_PER_MEMBER);
+      Bytes label = label(child, index++);
+      out.separate();
+      if (isObject) {
+        out.add(label).add(':');
+      }
+      if (withMatches.containsKey(label)) {
+        writeNested(withMatches.get(label), child, matches, patch);
+      } else {
+        out.value(child);
+      }
+    }
+    out.add(isObject ? '}' : ']');
+  }
+
+  private static boolean hasAny(NavigableSet<Integer> starts, int from, int to) {
+    Integer first = starts.ceiling(from);
+    return first != null && first < to;
+  }
+
+  /** What tells a child from its siblings. */
+  private static Bytes label(JsonValue child, int index) {
+    return child.isElement() ? Bytes.utf8(Integer.toString(index)) : child.quotedName();
   }
 
   private void write(Optional<JsonValue> target, JsonValue patch) {

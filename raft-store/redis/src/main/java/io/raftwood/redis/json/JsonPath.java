@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * A path of RedisJSON, which selects values of a document.
@@ -43,9 +44,9 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
     }
   }
 
-  /** Parses {@code path}; {@code steps} is told the work. */
-  public static JsonPath parse(Bytes path, LongConsumer steps) {
-    return PathParser.parse(path, steps);
+  /** Parses {@code path} as at this feature level; {@code steps} is told the work. */
+  public static JsonPath parse(Bytes path, int level, LongConsumer steps) {
+    return PathParser.parse(path, level, steps);
   }
 
   /** Whether {@code path} does not begin with {@code $} as the root. */
@@ -106,6 +107,9 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
     private final Map<Integer, List<JsonValue>> probedFromRoot = new HashMap<>();
     private int held;
 
+    /** How many of the values that are held stay in {@link #probedFromRoot}. */
+    private int kept;
+
     private Search(JsonValue root) {
       this.root = root;
     }
@@ -148,21 +152,34 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
     /**
      * A {@link #probe} that is the same for all children; it stands at {@code place} in the path.
      */
-    List<JsonValue> probeRoot(int place, List<Segment> segments) {
+    List<JsonValue> probeRoot(int place, List<Segment> segments, boolean all) {
       if (!probedFromRoot.containsKey(place)) {
-        probedFromRoot.put(place, probe(segments, root));
+        List<JsonValue> matches = probe(segments, root, all);
+        kept += all ? matches.size() : 0;
+        probedFromRoot.put(place, matches);
       }
       return probedFromRoot.get(place);
     }
 
-    /** The first two values that a path of a filter selects. */
-    List<JsonValue> probe(List<Segment> segments, JsonValue from) {
+    /** What a path of a filter selects: {@code all} values, which stay held, or the first two. */
+    List<JsonValue> probe(List<Segment> segments, JsonValue from, boolean all) {
       root.steps.accept(2L * STEPS_PER_MATCH);
-      long mark = MemoryMeter.mark();
-      List<JsonValue> matches = select(segments, from);
-      held -= matches.size();
-      MemoryMeter.reset(mark);
+      if (all) {
+        return select(segments, from);
+      }
+      List<JsonValue> matches = releasing(() -> select(segments, from));
       return matches.size() > 2 ? List.of(matches.get(0), matches.get(1)) : matches;
+    }
+
+    /** Does {@code work}, and then releases the values that it has held but not kept. */
+    <T> T releasing(Supplier<T> work) {
+      long mark = MemoryMeter.mark();
+      int heldBefore = held;
+      int keptBefore = kept;
+      T result = work.get();
+      held = heldBefore + kept - keptBefore;
+      MemoryMeter.reset(mark + (long) MATCH_BYTES * (kept - keptBefore));
+      return result;
     }
   }
 }

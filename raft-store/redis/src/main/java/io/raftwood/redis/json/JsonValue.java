@@ -3,8 +3,10 @@ package io.raftwood.redis.json;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.document.JsonParser;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisSyntaxException;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Locale;
@@ -124,6 +126,36 @@ public final class JsonValue implements Iterable<JsonValue> {
     boolean isShort =
         kind() == Kind.NUMBER && end() - start <= Long.toString(Long.MIN_VALUE).length();
     return isShort ? RedisNumbers.whole(text()) : OptionalLong.empty();
+  }
+
+  /** Its value, if it is a number of any size that is written without fraction and exponent. */
+  Optional<BigInteger> whole() {
+    if (kind() != Kind.NUMBER) {
+      return Optional.empty();
+    }
+    String written = text().toUtf8();
+    // As in RedisJSON, -0 is a double.
+    if (written.equals("-0") || written.chars().anyMatch(c -> c == '.' || c == 'e' || c == 'E')) {
+      return Optional.empty();
+    }
+    steps.accept((long) STEPS_PER_DIGIT * written.length());
+    return Optional.of(new BigInteger(written));
+  }
+
+  /** Whether it has the type {@code integer} at this feature level. */
+  public boolean isInteger(int level) {
+    return integer().isPresent()
+        || Feature.EXACT_JSON.isEnabledAt(level)
+            && whole().filter(JsonValue::isUnsigned).isPresent();
+  }
+
+  /** Whether it is in the range of an unsigned integer of 64 bits. */
+  static boolean isUnsigned(BigInteger number) {
+    return number.signum() >= 0 && number.bitLength() <= Long.SIZE;
+  }
+
+  boolean isElement() {
+    return depth > 0 && nameStart == start;
   }
 
   /** The double that is nearest to a number. */

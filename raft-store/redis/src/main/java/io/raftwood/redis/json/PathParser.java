@@ -3,6 +3,7 @@ package io.raftwood.redis.json;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.document.JsonParser;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.json.JsonPath.Search;
@@ -10,7 +11,6 @@ import io.raftwood.redis.json.JsonPath.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 
@@ -19,6 +19,7 @@ final class PathParser {
   private static final int BYTES_MAX = 1 << 16;
   private static final int NESTING_MAX = 32;
   private static final int STEPS_PER_BYTE = 16;
+  private static final int STEPS_PER_PAIR = 8;
 
   /** What ends a name that has no quotes, or a literal. */
   private static final String DELIMITERS = ".[]*()=!<>&|,'\"?~ \t\r\n";
@@ -27,24 +28,31 @@ final class PathParser {
   private static final List<String> OPERATORS = List.of("==", "!=", "<=", ">=", "<", ">");
 
   private final Bytes path;
+  private final JsonOrder order;
+  private final boolean exact;
   private final LongConsumer steps;
   private int at;
   private int nesting;
 
   /** The values of one side of a comparison, for the child that is tested. */
-  private interface Operand extends BiFunction<JsonValue, Search, List<JsonValue>> {}
+  private interface Operand {
+    /** Unless {@code all} are asked for, there are two at most. */
+    List<JsonValue> values(JsonValue child, Search search, boolean all);
+  }
 
-  private PathParser(Bytes path, LongConsumer steps) {
+  private PathParser(Bytes path, int level, LongConsumer steps) {
     this.path = path;
+    this.order = new JsonOrder(level);
+    this.exact = Feature.EXACT_JSON.isEnabledAt(level);
     this.steps = steps;
   }
 
-  static JsonPath parse(Bytes path, LongConsumer steps) {
+  static JsonPath parse(Bytes path, int level, LongConsumer steps) {
     if (path.length() > BYTES_MAX) {
       throw RedisSyntaxException.of("a path has at most " + BYTES_MAX + " bytes");
     }
     steps.accept((long) STEPS_PER_BYTE * path.length());
-    return new PathParser(path, steps).whole();
+    return new PathParser(path, level, steps).whole();
   }
 
   private JsonPath whole() {
@@ -53,7 +61,7 @@ final class PathParser {
     List<Segment> segments = new ArrayList<>();
     if (modern || path.equals(JsonPath.ROOT.written())) {
       at++;
-    } else if (!path.isEmpty() && !sees(".") && !sees("[")) {
+    } else if ((exact || !path.isEmpty()) && !sees(".") && !sees("[")) {
       segments.add(new Segment(false, List.of(plain())));
     }
     segments.addAll(segments());
@@ -113,7 +121,7 @@ final class PathParser {
     if (take("*")) {
       return Selector.Filter.ALL;
     }
-    Bytes name = word("");
+    Bytes name = word(exact ? "~" : "");
     require(!name.isEmpty(), "a name");
     return new Selector.Name(JsonParser.quoted(name));
   }
@@ -221,10 +229,15 @@ final class PathParser {
       if (take(operator)) {
         Operand right = operand();
         return (child, search) ->
-            holds(left.apply(child, search), operator, right.apply(child, search));
+            search.releasing(
+                () ->
+                    holds(
+                        left.values(child, search, exact),
+                        operator,
+                        right.values(child, search, exact)));
       }
     }
-    return (child, search) -> !left.apply(child, search).isEmpty();
+    return (child, search) -> !left.values(child, search, false).isEmpty();
   }
 
   private Operand operand() {
@@ -232,11 +245,11 @@ final class PathParser {
     if (fromRoot || take("@")) {
       int place = at;
       List<Segment> segments = segments();
-      return (child, search) ->
-          fromRoot ? search.probeRoot(place, segments) : search.probe(segments, child);
+      return (child, search, all) ->
+          fromRoot ? search.probeRoot(place, segments, all) : search.probe(segments, child, all);
     }
     List<JsonValue> literal = List.of(sees("'") || sees("\"") ? string() : scalar());
-    return (child, search) -> literal;
+    return (child, search, all) -> literal;
   }
 
   private JsonValue scalar() {
@@ -246,19 +259,25 @@ final class PathParser {
     return JsonValue.parse(word, steps);
   }
 
-  /** A side that has no value, or several, equals nothing. */
-  private static boolean holds(List<JsonValue> left, String operator, List<JsonValue> right) {
-    if (left.size() != 1 || right.size() != 1) {
-      return operator.equals("!=");
+  /** A comparison holds if it does for any pair of values, and {@code !=} if no pair is equal. */
+  private boolean holds(List<JsonValue> left, String operator, List<JsonValue> right) {
+    if (operator.equals("!=")) {
+      return !holds(left, "==", right);
     }
-    JsonValue one = left.get(0);
-    JsonValue other = right.get(0);
-    return switch (operator) {
-      case "==" -> JsonOrder.areEqual(one, other, false);
-      case "!=" -> !JsonOrder.areEqual(one, other, false);
-      case "<" -> JsonOrder.compare(one, other).orElse(0) < 0;
-      case ">" -> JsonOrder.compare(one, other).orElse(0) > 0;
-      default -> holds(left, operator.substring(0, 1), right) || holds(left, "==", right);
-    };
+    boolean several = left.size() > 1 || right.size() > 1;
+    if (right.isEmpty() || several && !exact) {
+      return false;
+    }
+    for (JsonValue one : left) {
+      for (JsonValue other : right) {
+        if (several) {
+          steps.accept(STEPS_PER_PAIR);
+        }
+        if (order.holds(one, operator, other)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -11,8 +11,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Turns the CBOR of Redis 8.8 into a JSON text: RFC 8949 with definite lengths, and the
- * little-endian typed arrays of RFC 8746. It does not run at apply, so it may print doubles as this
- * JVM does. Methods throw {@link MalformedBytesException}.
+ * little-endian typed arrays of RFC 8746. Methods throw {@link MalformedBytesException}.
  */
 final class Cbor {
   private static final int ONE_BYTE = 24;
@@ -107,7 +106,7 @@ final class Cbor {
 
   private void simple(int info, long argument) {
     if (info >= HALF) {
-      text(Double.toString(real(info, argument)));
+      text(FloatText.ofDouble(real(info, argument)));
     } else {
       RdbInput.require(info >= FALSE && info < FALSE + WORDS.size(), "it has an unknown value");
       text(WORDS.get(info - FALSE));
@@ -151,10 +150,15 @@ final class Cbor {
 
   private static String element(long tag, int width, long signed) {
     if (tag == BFLOAT_16) {
-      return Double.toString(real(SINGLE, signed << Short.SIZE));
+      return FloatText.ofBfloat(real(SINGLE, signed << Short.SIZE));
     }
     if ((tag & FLOAT) != 0) {
-      return Double.toString(real(HALF + (int) (tag & 3), signed));
+      double number = real(HALF + (int) (tag & 3), signed);
+      return switch (width) {
+        case Short.BYTES -> FloatText.ofHalf(number);
+        case Float.BYTES -> FloatText.ofSingle((float) number);
+        default -> FloatText.ofDouble(number);
+      };
     }
     return (tag & SIGNED) != 0
         ? Long.toString(signed)

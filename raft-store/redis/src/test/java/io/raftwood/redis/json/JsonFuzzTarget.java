@@ -2,6 +2,7 @@ package io.raftwood.redis.json;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.document.JsonParser;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisSyntaxException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,8 @@ public final class JsonFuzzTarget {
           }
         };
     try {
-      JsonPath path = JsonPath.parse(all.slice(Math.min(tab + 1, input.length)), steps);
+      JsonPath path =
+          JsonPath.parse(all.slice(Math.min(tab + 1, input.length)), FeatureLevel.NEWEST, steps);
       use(JsonValue.parse(all.slice(0, tab), steps), path);
       return true;
     } catch (RedisSyntaxException e) {
@@ -59,7 +61,8 @@ public final class JsonFuzzTarget {
     JsonEdit removal = new JsonEdit(root);
     JsonEdit change = new JsonEdit(root);
     for (JsonValue match : path.selectDistinct(root)) {
-      if (!JsonOrder.areEqual(match, JsonValue.of(match.text(), root.steps), true)) {
+      if (!new JsonOrder(FeatureLevel.NEWEST)
+          .areEqual(match, JsonValue.of(match.text(), root.steps), true)) {
         throw new AssertionError("a value differs from itself");
       }
       if (!path.isRoot()) {
@@ -69,10 +72,13 @@ public final class JsonFuzzTarget {
           match,
           JsonEdit.Fragment.of(
               match.kind() == JsonValue.Kind.NUMBER
-                  ? JsonArithmetic.MULTIPLY.apply(match, match)
+                  ? JsonArithmetic.MULTIPLY.apply(match, match, FeatureLevel.NEWEST)
                   : JsonMerge.merged(Optional.of(root), match)));
     }
-    Stream.of(removal.result(), change.result()).forEach(text -> requireStoredAs(text, text));
+    JsonEdit merge = new JsonEdit(root);
+    JsonMerge.mergeEach(merge, path.selectDistinct(root), root);
+    Stream.of(removal.result(), change.result(), merge.result())
+        .forEach(text -> requireStoredAs(text, text));
   }
 
   private static void requireStoredAs(Bytes stored, Bytes text) {

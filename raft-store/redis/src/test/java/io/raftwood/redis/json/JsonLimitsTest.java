@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.document.JsonParser;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.Seeds;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisReply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -99,7 +100,10 @@ class JsonLimitsTest {
         JsonValue.of(
             Bytes.utf8("[" + "{\"a\":1},".repeat(99) + "{\"a\":1}]"), more -> steps[0] += more);
     JsonPath path =
-        JsonPath.parse(Bytes.utf8("$[?('%1$s'=='%1$s')]".formatted(wide.toUtf8())), root.steps);
+        JsonPath.parse(
+            Bytes.utf8("$[?('%1$s'=='%1$s')]".formatted(wide.toUtf8())),
+            FeatureLevel.NEWEST,
+            root.steps);
 
     assertThat(
             Stream.<Runnable>of(

@@ -6,14 +6,15 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.json.JsonTree.Match;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -152,14 +153,16 @@ class JsonModelTest {
     };
   }
 
-  /** A match within another one is not merged, and no match would create a member. */
+  /** Each match is looked for again after those around it. No match would create a member. */
   private String merge(JsonTree patch) {
-    Set<JsonTree> inner =
-        matches.stream().flatMap(match -> match.value().all().skip(1)).collect(Collectors.toSet());
-    matches = matches.stream().filter(match -> !inner.contains(match.value())).toList();
-    return matches.isEmpty()
-        ? "nothing"
-        : send(tree -> tree.merge(patch), "merge", patch.toString());
+    if (matches.isEmpty()) {
+      return "nothing";
+    }
+    Map<JsonTree, Supplier<Optional<JsonTree>>> ways = new LinkedHashMap<>();
+    root.addWays(() -> Optional.of(root), ways);
+    ways.keySet().retainAll(matches.stream().map(Match::value).toList());
+    ways.values().forEach(way -> way.get().ifPresent(tree -> tree.merge(patch)));
+    return send(tree -> {}, "merge", patch.toString());
   }
 
   private static void clear(JsonTree tree) {

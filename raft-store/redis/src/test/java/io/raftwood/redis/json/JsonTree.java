@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,6 +71,28 @@ final class JsonTree {
   /** This value and all within it, in the order of the text. */
   Stream<JsonTree> all() {
     return Stream.concat(Stream.of(this), children().stream().flatMap(JsonTree::all));
+  }
+
+  /** For this value and all within it, outer ones first: how to find what is in its place later. */
+  void addWays(Supplier<Optional<JsonTree>> way, Map<JsonTree, Supplier<Optional<JsonTree>>> ways) {
+    ways.put(this, way);
+    if (members != null) {
+      members.forEach(
+          (name, member) ->
+              member.addWays(
+                  () -> way.get().map(now -> now.members).map(all -> all.get(name)), ways));
+    }
+    for (int i = 0; elements != null && i < elements.size(); i++) {
+      int index = i;
+      elements
+          .get(i)
+          .addWays(
+              () ->
+                  way.get()
+                      .map(now -> now.elements)
+                      .flatMap(all -> all.stream().skip(index).findFirst()),
+              ways);
+    }
   }
 
   void merge(JsonTree patch) {

@@ -50,7 +50,13 @@ class ModuleValuesTest {
         "d84043ff0001|[255,0,1]",
         "d84d44feff0001|[-2,256]",
         "d855440000c03f|[1.5]",
-        "da0001000042c03f|[1.5]"
+        "da0001000042c03f|[1.5]",
+        "d85550cdcccc3d333333bfe6b1617f00000080|[0.1,-0.7,3e38,-0.0]",
+        "d85550bd378635a5d46853e784115501000000|[0.000001,1000000000000.0,1e13,1e-45]",
+        "d8544a662e9ab94842ff7b0100|[0.1,-0.7,3.14,65504.0,6e-8]",
+        "da0001000048cd3d33bf49407b44|[0.1,-0.7,3.14,1004.0]",
+        "d85650f64ae1c7022dc5448dedb5a0f7c6b03e|[2e23,1e-6]",
+        "82fa3dcccccdfb4202a05f20000000|[0.10000000149011612,10000000000.0]"
       })
   void cborBecomesText(String hex, String text) {
     assertThat(read(JSON_TEXT + 1, Bytes.wrap(HexFormat.of().parseHex(hex)))).isEmpty();
@@ -65,6 +71,8 @@ class ModuleValuesTest {
         "a10101",
         "f97e00",
         "fa7f800000",
+        "d855440000c07f",
+        "da0001000042807f",
         "9b7fffffffffffffff",
         "c100",
         "0000"

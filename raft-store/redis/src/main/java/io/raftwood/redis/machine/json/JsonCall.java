@@ -54,8 +54,20 @@ record JsonCall(CommandContext context, Arguments arguments) {
     context.account().steps(steps);
   }
 
+  int level() {
+    return context.level();
+  }
+
+  boolean isExact() {
+    return Feature.EXACT_JSON.isEnabledAt(level());
+  }
+
   JsonPath path() {
-    return JsonPath.parse(arguments.any(), this::steps);
+    return path(arguments.any());
+  }
+
+  JsonPath path(Bytes written) {
+    return JsonPath.parse(written, level(), this::steps);
   }
 
   JsonPath optionalPath() {

@@ -59,7 +59,7 @@ public final class JsonEdits {
             Kind.NUMBER,
             event,
             (edit, match) -> {
-              JsonValue result = operation.apply(match, operand);
+              JsonValue result = operation.apply(match, operand, call.level());
               edit.replace(match, new Fragment(result.text(), 1, 0));
               return result;
             });

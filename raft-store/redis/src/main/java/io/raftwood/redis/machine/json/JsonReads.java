@@ -77,7 +77,7 @@ public final class JsonReads {
     Arguments arguments = call.arguments();
     Bytes key = arguments.key();
     Map<String, Bytes> spaces = new HashMap<>();
-    Set<Bytes> paths = new LinkedHashSet<>();
+    List<Bytes> given = new ArrayList<>();
     while (arguments.hasNext()) {
       Bytes next = arguments.any();
       String option = Arguments.lower(next);
@@ -85,7 +85,7 @@ public final class JsonReads {
         case "indent", "newline", "space" -> spaces.put(option, arguments.any());
         case "noescape" -> {}
         case "format" -> throw RedisSyntaxException.of("the option FORMAT is not supported");
-        default -> paths.add(next);
+        default -> given.add(next);
       }
     }
     Optional<JsonValue> root = call.find(key);
@@ -97,14 +97,15 @@ public final class JsonReads {
             spaces.getOrDefault("indent", Bytes.EMPTY),
             spaces.getOrDefault("newline", Bytes.EMPTY),
             spaces.getOrDefault("space", Bytes.EMPTY));
-    Bytes text = paths.size() > 1 ? byPath(call, root.get(), paths) : only(call, root.get(), paths);
+    Set<Bytes> paths = new LinkedHashSet<>(given);
+    boolean several = (call.isExact() ? given.size() : paths.size()) > 1;
+    Bytes text = several ? byPath(call, root.get(), paths) : only(call, root.get(), paths);
     return limit(call)
         .reply(format.format(JsonValue.of(text, call::steps), JsonReads::requireShort));
   }
 
   private static Bytes only(JsonCall call, JsonValue root, Set<Bytes> paths) {
-    JsonPath path =
-        paths.stream().findAny().map(one -> JsonPath.parse(one, call::steps)).orElse(JsonPath.ROOT);
+    JsonPath path = paths.stream().findAny().map(call::path).orElse(JsonPath.ROOT);
     return text(root, path, path.legacy()).orElseThrow(() -> JsonCall.noMatch(path));
   }
 
@@ -113,7 +114,7 @@ public final class JsonReads {
     boolean legacy = paths.stream().allMatch(JsonPath::isLegacy);
     JsonOutput out = new JsonOutput(JsonReads::requireShort).add('{');
     for (Bytes written : paths) {
-      JsonPath path = JsonPath.parse(written, call::steps);
+      JsonPath path = call.path(written);
       out.separate().add(JsonParser.quoted(written)).add(':');
       out.add(text(root, path, legacy).orElseThrow(() -> JsonCall.noMatch(path)));
     }
@@ -158,7 +159,7 @@ public final class JsonReads {
       WorkLimit limit = limit(call);
       Stream<RedisReply> types =
           path.select(root.get()).stream()
-              .map(match -> match.integer().isPresent() ? "integer" : match.kind().token())
+              .map(match -> match.isInteger(call.level()) ? "integer" : match.kind().token())
               .map(type -> limit.reply(Bytes.utf8(type)));
       reply =
           path.legacy() ? types.findFirst().orElse(reply) : new RedisReply.Array(types.toList());
@@ -197,24 +198,28 @@ public final class JsonReads {
     JsonValue wanted = call.value();
     long start = call.optionalNumber(0);
     long stop = call.optionalNumber(0);
-    return each(
-        call,
-        key,
-        path,
-        Kind.ARRAY,
-        array -> {
-          int size = array.size();
-          long first = JsonEdits.clamp(start, size);
-          long end = stop > 0 ? stop : stop + size;
-          Iterator<JsonValue> elements = array.iterator();
-          for (long index = 0; index < end && elements.hasNext(); index++) {
-            JsonValue element = elements.next();
-            if (index >= first && JsonOrder.areEqual(element, wanted, true)) {
-              return new RedisReply.Number(index);
-            }
-          }
-          return new RedisReply.Number(-1);
-        });
+    JsonOrder order = new JsonOrder(call.level());
+    RedisReply reply =
+        each(
+            call,
+            key,
+            path,
+            Kind.ARRAY,
+            array -> {
+              int size = array.size();
+              long first = JsonEdits.clamp(start, size);
+              long end = stop > 0 ? stop : stop + size;
+              Iterator<JsonValue> elements = array.iterator();
+              for (long index = 0; index < end && elements.hasNext(); index++) {
+                JsonValue element = elements.next();
+                if (index >= first && order.areEqual(element, wanted, true)) {
+                  return new RedisReply.Number(index);
+                }
+              }
+              return new RedisReply.Number(-1);
+            });
+    // Only a missing key gives nil, which unlike the other reads this one does not return.
+    return reply.equals(RedisReply.NIL) && call.isExact() ? JsonCall.NO_KEY : reply;
   }
 
   /**
@@ -246,7 +251,7 @@ public final class JsonReads {
 
   private static RedisReply resp(JsonCall call) {
     WorkLimit limit = limit(call);
-    return anyKind(call, match -> resp(match, limit, RESP_DEPTH_MAX));
+    return anyKind(call, false, match -> resp(match, limit, RESP_DEPTH_MAX));
   }
 
   private static RedisReply resp(JsonValue value, WorkLimit limit, int depthLeft) {
@@ -280,16 +285,20 @@ public final class JsonReads {
     if (!call.arguments().option().equals("memory")) {
       throw RedisSyntaxException.of("only JSON.DEBUG MEMORY is supported");
     }
-    return anyKind(call, match -> new RedisReply.Number(match.text().length()));
+    return anyKind(call, call.isExact(), match -> new RedisReply.Number(match.text().length()));
   }
 
-  private static RedisReply anyKind(JsonCall call, Function<JsonValue, RedisReply> reply) {
+  /** Without a key it gives nil, unless it {@code measures}: then there is nothing to count. */
+  private static RedisReply anyKind(
+      JsonCall call, boolean measures, Function<JsonValue, RedisReply> reply) {
     Bytes key = call.arguments().key();
     JsonPath path = call.optionalPath();
     call.expectEnd();
     Optional<JsonValue> root = call.find(key);
     if (root.isEmpty()) {
-      return RedisReply.NIL;
+      RedisReply nothing =
+          path.legacy() ? new RedisReply.Number(0) : new RedisReply.Array(List.of());
+      return measures ? nothing : RedisReply.NIL;
     }
     Stream<RedisReply> replies = path.select(root.get()).stream().map(reply);
     return path.legacy()

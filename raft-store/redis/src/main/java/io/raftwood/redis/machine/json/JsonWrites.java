@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The commands that set, merge and remove values. */
 public final class JsonWrites {
@@ -58,6 +57,29 @@ public final class JsonWrites {
     }
   }
 
+  /** What a command makes of the values at its path. */
+  private interface Change {
+    /** What becomes of a value, or of a place that has none yet. */
+    Fragment apply(Optional<JsonValue> old);
+
+    default void replace(JsonEdit edit, List<JsonValue> matches) {
+      matches.forEach(match -> edit.replace(match, apply(Optional.of(match))));
+    }
+  }
+
+  /** Where there is nothing to merge it with, RedisJSON stores the patch with its nulls. */
+  private record Merge(JsonValue patch) implements Change {
+    @Override
+    public Fragment apply(Optional<JsonValue> old) {
+      return Fragment.of(old.isPresent() ? JsonMerge.merged(old, patch) : patch);
+    }
+
+    @Override
+    public void replace(JsonEdit edit, List<JsonValue> matches) {
+      JsonMerge.mergeEach(edit, matches, patch);
+    }
+  }
+
   private static RedisReply set(JsonCall call) {
     Bytes key = call.arguments().key();
     JsonPath path = call.path();
@@ -69,6 +91,8 @@ public final class JsonWrites {
       // The old text is not read.
       boolean allowed = document.found().isPresent() ? condition.replaces : condition.creates;
       text = Optional.of(value.text()).filter(whole -> allowed);
+    } else if (document.found().isEmpty() && !condition.creates && call.isExact()) {
+      text = Optional.empty();
     } else {
       Fragment fragment = Fragment.of(value);
       text = changed(document.found().map(call::root), path, condition, old -> fragment);
@@ -80,12 +104,9 @@ public final class JsonWrites {
     StoredObject document = call.stored(call.arguments().key());
     JsonPath path = call.path();
     JsonValue patch = call.value();
-    Optional<Bytes> text =
-        changed(
-            document.found().map(call::root),
-            path,
-            Condition.NONE,
-            old -> Fragment.of(JsonMerge.merged(old, patch)));
+    Change change =
+        call.isExact() ? new Merge(patch) : old -> Fragment.of(JsonMerge.merged(old, patch));
+    Optional<Bytes> text = changed(document.found().map(call::root), path, Condition.NONE, change);
     return stored(call, document, text, EventName.JSON_MERGE);
   }
 
@@ -97,10 +118,7 @@ public final class JsonWrites {
 
   /** The text once {@code path} has what {@code value} makes of each match; empty if it cannot. */
   private static Optional<Bytes> changed(
-      Optional<JsonValue> root,
-      JsonPath path,
-      Condition condition,
-      Function<Optional<JsonValue>, Fragment> value) {
+      Optional<JsonValue> root, JsonPath path, Condition condition, Change value) {
     if (path.isRoot()) {
       return Optional.of(value.apply(root).text());
     }
@@ -115,7 +133,7 @@ public final class JsonWrites {
           .filter(parent -> parent.kind() == Kind.OBJECT)
           .forEach(parent -> edit.addMember(parent, name, value.apply(Optional.empty())));
     } else if (condition.replaces) {
-      matches.forEach(match -> edit.replace(match, value.apply(Optional.of(match))));
+      value.replace(edit, matches);
     }
     return edit.isEmpty() ? Optional.empty() : Optional.of(edit.result());
   }
