@@ -37,11 +37,11 @@ import picocli.CommandLine.Spec;
       "  raftwood kv shell -e 10.0.0.1:8082,10.0.0.2:8082 --user ann",
       "  raftwood kv shell --keep-going <commands.txt",
       "",
-      "Arguments are separated by spaces; quote them with '...' or \"...\". Escapes are those"
-          + " that",
-      "tables print: \\n \\r \\t \\xNN, and \\' \\\" \\\\ for themselves. So any record can be"
-          + " named:",
-      "  put 'a key' \"line\\n\\xff\"",
+      "Arguments are separated by spaces; quote them with '...' or \"...\". Single quotes are"
+          + " literal.",
+      "Elsewhere, escapes are those that tables print: \\n \\r \\t \\xNN, and \\' \\\" \\\\ for"
+          + " themselves:",
+      "  put 'C:\\my files' \"line\\n\\xff\"",
       "A line that begins with # is a comment. A value of - is rejected: the shell reads"
           + " standard input.",
       "Each value is printed with a trailing newline, which is not part of it.",
@@ -139,7 +139,7 @@ final class KvShellCommand implements Callable<Integer> {
         if (arguments.size() == 1 && ENDINGS.contains(arguments.get(0))) {
           break;
         }
-        code = arguments.isEmpty() ? ExitCode.OK : execute(arguments);
+        code = arguments.isEmpty() ? ExitCode.OK : execute(line.get(), arguments);
       } catch (IllegalArgumentException e) {
         err.println("raftwood kv: " + e.getMessage());
         code = CommandLine.ExitCode.USAGE;
@@ -156,7 +156,7 @@ final class KvShellCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private int execute(List<String> arguments) {
+  private int execute(String line, List<String> arguments) {
     if (arguments.get(0).equals(NAME)) {
       throw new IllegalArgumentException("already in the shell");
     }
@@ -165,8 +165,7 @@ final class KvShellCommand implements Callable<Integer> {
       args.addAll(arguments.subList(1, arguments.size()));
       args.add("--help");
     } else {
-      args.addAll(arguments);
-      addEncoding(args);
+      args.addAll(ShellArguments.withEncoding(line));
     }
     CliContext ofLines =
         new CliContext(
@@ -185,15 +184,6 @@ final class KvShellCommand implements Callable<Integer> {
     out.flush();
     err.flush();
     return code;
-  }
-
-  /** Defaults the line's encoding to the escapes that tables print. */
-  private static void addEncoding(List<String> args) {
-    boolean said = args.stream().anyMatch(arg -> arg.startsWith("--encoding"));
-    if (!said) {
-      int end = args.indexOf("--");
-      args.addAll(end < 0 ? args.size() : end, List.of("--encoding", "escaped"));
-    }
   }
 
   private Map<String, String> environment() {

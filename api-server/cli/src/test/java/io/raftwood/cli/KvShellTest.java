@@ -64,6 +64,37 @@ class KvShellTest {
   }
 
   @Test
+  void singleQuotesAreLiteral() {
+    for (String value : List.of("C:\\new\\x", "^\\d+\\.\\d+$", "a\\\\b\\", "{\"a\":\"\\n\"}")) {
+      for (String key : List.of("k", "\\x6b", "k --encoding utf8")) {
+        assertThat(shell("del k\nput " + key + " '" + value + "'\n", "--keep-going").out())
+            .endsWith("1\n");
+        assertThat(kv("get", "k").out()).as(key).isEqualTo(value);
+      }
+    }
+    assertThat(shell("put k 'it'\\''s\\n'\"\\n\"\nget k\n").out()).endsWith("it's\\n\n\n");
+    assertThat(shell("put k --encoding escaped '\\x41'\nget k\n").out()).endsWith("\nA\n");
+  }
+
+  @Test
+  void aFileNameInSingleQuotesIsLiteralToo() throws IOException {
+    Path file = Files.writeString(dir.resolve("a\\b"), "v");
+    for (String words : List.of("k --file ", "\\x6b --file ", "\\x6b --file=", "\\x6b -f ")) {
+      assertThat(shell("put " + words + "'" + file + "'\nget k\n").out()).endsWith("\nv\n");
+    }
+  }
+
+  @Test
+  void anUnknownEscapeIsRefused() {
+    for (String value : List.of("\"C:\\Users\"", "a\\.b")) {
+      CliRun run = shell("put k " + value + "\n");
+      assertThat(run.exitCode()).isEqualTo(2);
+      assertThat(run.err()).contains("is no escape");
+    }
+    assertThat(kv("exist", "k").exitCode()).isEqualTo(7);
+  }
+
+  @Test
   void whatATableShowsCanBeTypedBack() {
     kv("put", "--encoding", "hex", "610a5cff", "01");
     String shown = kv("keys", "-o", "table").out().lines().skip(1).findFirst().orElseThrow();

@@ -41,7 +41,8 @@ public enum Encoding {
           return text(argument);
       }
     } catch (IllegalArgumentException e) {
-      throw CommandFailedException.usage("'" + argument + "' is not " + this);
+      String why = this == escaped ? ": " + e.getMessage() : "";
+      throw CommandFailedException.usage("'" + argument + "' is not " + this + why);
     }
   }
 

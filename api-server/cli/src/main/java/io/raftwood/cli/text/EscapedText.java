@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 
 /**
  * Bytes as text with backslashes: the reverse of what tables show. {@code \n}, {@code \r}, {@code
- * \t} and {@code \x} with two digits stand for one byte each, a backslash before any other
- * character for that character; everything else for its UTF-8 bytes.
+ * \t} and {@code \x} with two digits stand for one byte each, a backslash before another, a quote
+ * or white space for that character; everything else for its UTF-8 bytes.
  */
 final class EscapedText {
   private static final int HEX = 16;
@@ -16,7 +16,7 @@ final class EscapedText {
   /**
    * Decodes {@code text}.
    *
-   * @throws IllegalArgumentException when a backslash ends the text, or {@code \x} has no digits
+   * @throws IllegalArgumentException when a backslash begins none of these escapes
    */
   static Bytes decode(String text) {
     Bytes bytes = Bytes.EMPTY;
@@ -36,9 +36,14 @@ final class EscapedText {
         bytes = bytes.concat(Bytes.of(control(escaped)));
         plain = at + 2;
         at = text.indexOf('\\', plain);
-      } else {
+      } else if ("\\'\"".indexOf(escaped) >= 0 || Character.isWhitespace(escaped)) {
         plain = at + 1;
         at = text.indexOf('\\', at + 2);
+      } else {
+        throw new IllegalArgumentException(
+            "\\"
+                + Character.toString(text.codePointAt(at + 1))
+                + " is no escape, write \\\\ for a backslash");
       }
     }
     return bytes.concat(Encoding.text(text.substring(plain)));
