@@ -17,7 +17,7 @@ public final class KvLimits {
   /** Largest value at the first feature level, and of commands of Redis at every level. */
   public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
 
-  /** Largest time to live, in seconds: 30 days; above it a record never expires. */
+  /** hustdb's largest time to live, in seconds: 30 days; above it its records never expire. */
   public static final long TTL_SECONDS_MAX = 2_592_000;
 
   /** Most records that one purge removes. */

@@ -28,7 +28,7 @@ public record Ttl(Rule rule, long seconds) {
     return new Ttl(Rule.CAPPED, seconds);
   }
 
-  /** After {@code seconds}, from 1; by a rule of the first feature level if that can express it. */
+  /** After {@code seconds}, or never for 0; by the rule of the shortest encoding. */
   public static Ttl after(long seconds) {
     return new Ttl(seconds <= KvLimits.TTL_SECONDS_MAX ? Rule.CAPPED : Rule.EXACT, seconds);
   }

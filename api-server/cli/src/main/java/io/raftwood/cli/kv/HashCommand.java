@@ -114,7 +114,7 @@ final class HashCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Adds DELTA to the integer in FIELD and prints the sum. A missing field counts as 0.",
-        "Applied exactly once, even if the request is retried."
+        "Without --ttl it keeps the expiry. Applied exactly once, even if the request is retried."
       },
       footer = {"", "  raftwood kv hash incr stock bolts -12"})
   int incr(
@@ -127,7 +127,7 @@ final class HashCommand extends RecordCommands {
               defaultValue = "1",
               description = "May be negative (default: ${DEFAULT-VALUE}).")
           String delta) {
-    return request(options, "/hincrby", table, IntegerArgument.noOption(field))
+    return request(options.ofIncrement(), "/hincrby", table, IntegerArgument.noOption(field))
         .with("val", IntegerArgument.of("DELTA", delta))
         .printNumber("value");
   }

@@ -70,7 +70,7 @@ final class SortedSetCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Adds DELTA to the score of MEMBER and prints its version. A missing member counts as 0.",
-        "Applied exactly once, even if the request is retried."
+        "Without --ttl it keeps the expiry. Applied exactly once, even if the request is retried."
       },
       footer = {"", "  raftwood kv zset incr board bob -5 && raftwood kv zset score board bob"})
   int incr(
@@ -78,7 +78,7 @@ final class SortedSetCommand extends RecordCommands {
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member,
       @Parameters(paramLabel = "DELTA", description = "May be negative.") String delta) {
-    return change(options, table, member, IntegerArgument.of("DELTA", delta), 1);
+    return change(options.ofIncrement(), table, member, IntegerArgument.of("DELTA", delta), 1);
   }
 
   private int change(StoreOptions options, String table, String member, long score, int opt) {

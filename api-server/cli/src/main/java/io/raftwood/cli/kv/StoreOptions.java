@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** Options of every command that stores a record. */
 final class StoreOptions extends ChangeOptions {
-  /** The API treats a larger {@code ttl} as no expiry. */
+  /** A node in strict mode treats a larger {@code ttl} as no expiry. */
   private static final long TTL_SECONDS_MAX = Duration.ofDays(30).toSeconds();
 
   @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
@@ -17,6 +17,12 @@ final class StoreOptions extends ChangeOptions {
 
   @Option(names = "--keep-ttl", description = "Keep the record's current expiry time.")
   private boolean keepTtl;
+
+  /** Makes {@code --keep-ttl} the default, as an increment needs it at a node in strict mode. */
+  StoreOptions ofIncrement() {
+    keepTtl |= ttl.isEmpty();
+    return this;
+  }
 
   @Override
   public ApiRequest request(String path, Target target) {

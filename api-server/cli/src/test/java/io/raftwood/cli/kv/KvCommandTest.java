@@ -195,6 +195,12 @@ class KvCommandTest {
     node.passTime(1000);
     done("put k w --keep-ttl");
     assertThat(done("get k -o json").out()).contains("\"ttl\":7775999,", "\"value\":\"w\"");
+    for (String table : List.of("hash incr h", "zset incr z")) {
+      done(table + " n 1 --ttl 60s");
+      done(table + " n 1");
+    }
+    assertThat(done("hash get h n -o json").out()).contains("\"ttl\":60,");
+    assertThat(done("zset score z n -o json").out()).contains("\"ttl\":60,");
     done("cache put k v --ttl 90d");
     assertThat(Long.parseLong(done("cache ttl k").out().strip())).isGreaterThan(7_000_000);
   }

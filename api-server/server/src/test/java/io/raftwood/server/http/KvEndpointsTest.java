@@ -124,12 +124,13 @@ class KvEndpointsTest {
   }
 
   @Test
-  void timeToLiveAboveThirtyDaysIsNever() throws IOException {
+  void timeToLiveAboveThirtyDaysIsKept() throws IOException {
     server.ask("GET", "/put?key=a&val=x&ttl=2592000");
     server.ask("GET", "/put?key=b&val=x&ttl=2592001");
     assertThat(((KvCommand.Put) server.store.commands().get(0)).ttl().seconds())
         .isEqualTo(2_592_000);
-    assertThat(((KvCommand.Put) server.store.commands().get(1)).ttl().seconds()).isZero();
+    assertThat(((KvCommand.Put) server.store.commands().get(1)).ttl().expiryMillis(0, 0))
+        .isEqualTo(2_592_001_000L);
   }
 
   @Test

@@ -197,6 +197,10 @@ class TransactionEndpointTest {
     Response kept = server.ask("GET", "/get?key=a");
     assertThat(List.of(kept.header("Version"), kept.header("Ttl"), kept.text()))
         .containsExactly("2", "7776000", "");
+
+    String increment = "{\"then\":\"hincrby\",\"tb\":\"t\",\"key\":\"k\",\"val\":1";
+    responses(increment + ",\"ttl\":7776000}", increment + "}");
+    assertThat(server.ask("GET", "/hget?tb=t&key=k").header("Ttl")).isEqualTo("7776000");
   }
 
   @Test

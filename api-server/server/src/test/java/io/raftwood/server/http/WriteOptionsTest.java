@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +41,41 @@ class WriteOptionsTest {
     assertThat(ttlAfter(write, "keep-ttl=true", read)).isEmpty();
     assertThat(ttlAfter(write, "expires-in=9000000000000000", read)).isEqualTo("9000000000000000");
     assertThat(ttlAfter(write, "expires-in=1&ttl=60", read)).isEqualTo("1");
-    assertThat(ttlAfter(write, "ttl=" + NINETY_DAYS, read)).isEmpty();
+    assertThat(ttlAfter(write, "ttl=" + NINETY_DAYS, read)).isEqualTo("" + NINETY_DAYS);
+    assertThat(ttlAfter(write, "ttl=4294967295", read)).isEqualTo("4294967295");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hincrby,hget", "zadd,zscore"})
+  void anIncrementKeepsTheExpiryUnlessItNamesOne(String write, String read) throws IOException {
+    assertThat(ttlAfter(write, "ttl=60", read)).isEqualTo("60");
+    server.store.passTime(5000);
+    assertThat(ttlAfter(write, "", read)).isEqualTo("55");
+    assertThat(ttlAfter(write, "ttl=0", read)).isEmpty();
+    assertThat(ttlAfter(write, "expires-in=9", read)).isEqualTo("9");
+    assertThat(ttlAfter(write, "keep-ttl=false", read)).isEmpty();
+  }
+
+  @Test
+  void theLinesOfABatchHaveTheSameExpiries() throws IOException {
+    String increment = "{\"call\":\"hincrby\",\"tb\":\"t\",\"key\":\"k\",\"val\":1";
+    String lines = increment + ",\"ttl\":" + NINETY_DAYS + "}\n" + increment + "}";
+    server.ask("POST", "/batch", Bytes.utf8(lines).unsafeArray());
+    Response counter = ask("hget", "");
+    assertThat(counter.text()).isEqualTo("2");
+    assertThat(counter.header("Ttl")).isEqualTo("" + NINETY_DAYS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hincrby,hget,", "zadd,zscore,", "put,get,ttl=2592001"})
+  void strictModeDropsTheExpiryAsHustdbDoes(String write, String read, String options)
+      throws IOException {
+    server.close();
+    server = new TestServer(TestServer.settings().with(HustdbDialect.STRICT));
+    ask(write, "ttl=60");
+    ask(write, options == null ? "" : options);
+    server.store.passTime(NINETY_DAYS * 1000);
+    assertThat(ask(read, "").status()).isEqualTo(200);
   }
 
   @Test

@@ -56,7 +56,7 @@ public final class HashHandler {
     INCREMENT_PARAMETERS.forEach(name -> refuseIfEmpty(call.query(), name));
     RecordId id = id(call);
     long delta = requests.parameters().requiredSigned64(call.query(), "val");
-    Ttl ttl = requests.ttl(call);
+    Ttl ttl = requests.incrementTtl(call);
     requests.write(
         call, id, new KvCommand.Increment(id, delta, ttl, requests.expectedVersion(call)));
   }

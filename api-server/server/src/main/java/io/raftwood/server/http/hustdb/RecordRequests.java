@@ -122,11 +122,22 @@ public final class RecordRequests {
     return member;
   }
 
+  /** The expiry of a write that replaces a value: none, unless the request names one. */
+  Ttl ttl(ApiExchange call) {
+    return ttl(call, Ttl.capped(0));
+  }
+
+  /** An increment keeps the expiry unless it names one. The original drops it. */
+  Ttl incrementTtl(ApiExchange call) {
+    boolean keeps = !dialect.strict() && parameters.flag(call.query(), "keep-ttl", true);
+    return keeps ? ttl(call, Ttl.KEEP) : ttl(call);
+  }
+
   /**
    * {@code keep-ttl} or {@code expires-in}, else {@code ttl}. With either of the first two, {@code
    * ttl} is ignored, so a client can use it as a fallback for nodes that do not know them.
    */
-  Ttl ttl(ApiExchange call) {
+  private Ttl ttl(ApiExchange call, Ttl ifAbsent) {
     boolean keep = parameters.flag(call.query(), "keep-ttl", false);
     Optional<String> exact = parameters.raw(call.query(), "expires-in");
     if (exact.isPresent()) {
@@ -139,8 +150,13 @@ public final class RecordRequests {
     if (keep) {
       return Ttl.KEEP;
     }
+    if (parameters.raw(call.query(), "ttl").isEmpty()) {
+      return ifAbsent;
+    }
     long seconds = parameters.unsigned32(call.query(), "ttl");
-    return Ttl.capped(seconds > KvLimits.TTL_SECONDS_MAX ? 0 : seconds);
+    return dialect.strict() && seconds > KvLimits.TTL_SECONDS_MAX
+        ? Ttl.capped(0)
+        : Ttl.after(seconds);
   }
 
   /** {@code ver}; 0 = unconditional. */

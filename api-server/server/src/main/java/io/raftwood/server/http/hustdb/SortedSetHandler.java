@@ -41,7 +41,7 @@ public final class SortedSetHandler {
     RecordId id = id(call);
     long score = requests.parameters().requiredSigned64(call.query(), "score");
     ScoreChange change = change(requests.parameters().signed64(call.query(), "opt").orElse(0));
-    Ttl ttl = requests.ttl(call);
+    Ttl ttl = change == ScoreChange.SET ? requests.ttl(call) : requests.incrementTtl(call);
     long expected = requests.expectedVersion(call);
     requests.write(call, id, new KvCommand.SetScore(id, change, score, ttl, expected));
   }
