@@ -69,11 +69,7 @@ public final class FunctionCalls {
             key,
             callee.textBytes(),
             stored.totals().compiledBytes() > RESIDENT_BYTES,
-            cache ->
-                cache.compile(
-                    key,
-                    () -> text(context, stored, callee),
-                    text -> new Script(key, Library.compile(text), Script.Access.UNDECLARED)));
+            cache -> cache.compileLibrary(key, () -> text(context, stored, callee)));
     return ScriptingCommands.run(
         context,
         arguments,
