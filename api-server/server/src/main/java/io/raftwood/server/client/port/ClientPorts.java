@@ -11,10 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.xnio.ChannelListener;
-import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
 import org.xnio.OptionMap;
 import org.xnio.Options;
@@ -30,10 +27,10 @@ import org.xnio.channels.AcceptingChannel;
  * started.
  */
 public final class ClientPorts {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
   private static final int BACKLOG = 1024;
 
   private final HttpSettings settings;
+  private final FileDescriptors descriptors;
   private final Map<XnioIoThread, Executor> executors = new ConcurrentHashMap<>();
   private final Map<XnioIoThread, Executor> rounds = new ConcurrentHashMap<>();
   private XnioWorker worker;
@@ -56,7 +53,12 @@ public final class ClientPorts {
 
   /** Starts no thread yet. */
   public ClientPorts(HttpSettings settings) {
+    this(settings, FileDescriptors.ofProcess());
+  }
+
+  ClientPorts(HttpSettings settings, FileDescriptors descriptors) {
     this.settings = settings;
+    this.descriptors = descriptors;
   }
 
   /** Starts the I/O threads. */
@@ -79,14 +81,15 @@ public final class ClientPorts {
 
   /** Opens a port whose connections go through {@code gate}. */
   public Port open(String host, int port, ConnectionGate gate) throws IOException {
-    return new Port(listen(host, port, gate), Optional.empty());
+    return new Port(listen(host, port, gate.plain(descriptors)), Optional.empty());
   }
 
   /** Opens a TLS port. A client that sends plaintext gets {@code plainReply}. */
   public Port openEncrypted(HttpsSettings port, Bytes plainReply, ConnectionGate gate)
       throws IOException {
     TlsLayer tls = new TlsLayer(port, settings.timeouts().head(), plainReply);
-    return new Port(listen(port.host(), port.port(), gate.over(tls)), Optional.of(tls));
+    return new Port(
+        listen(port.host(), port.port(), gate.over(tls, descriptors)), Optional.of(tls));
   }
 
   private AcceptingChannel<StreamConnection> listen(
@@ -95,32 +98,18 @@ public final class ClientPorts {
       var acceptor =
           worker.createStreamConnectionServer(
               new InetSocketAddress(host, port),
-              waiting -> accept(waiting, opened),
+              new Acceptor(opened, descriptors),
               OptionMap.builder()
                   .set(Options.TCP_NODELAY, true)
                   .set(Options.REUSE_ADDRESSES, true)
                   .set(Options.BACKLOG, BACKLOG)
+                  .set(Options.CONNECTION_LOW_WATER, Acceptor.WAITING)
+                  .set(Options.CONNECTION_HIGH_WATER, Acceptor.WAITING)
                   .getMap());
       acceptor.resumeAccepts();
       return acceptor;
     } catch (IOException e) {
       throw new IOException("cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** XNIO's own adapter logs an error for each wake-up that comes after a port was closed. */
-  private static void accept(
-      AcceptingChannel<StreamConnection> port, ChannelListener<StreamConnection> opened) {
-    try {
-      StreamConnection connection = port.accept();
-      if (connection != null) {
-        KeepAlive.enable(connection);
-        ChannelListeners.invokeChannelListener(connection, opened);
-      }
-    } catch (IOException e) {
-      if (port.isOpen()) {
-        LOG.error("cannot accept a connection on {}", port.getLocalAddress(), e);
-      }
     }
   }
 

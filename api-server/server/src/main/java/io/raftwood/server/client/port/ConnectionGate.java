@@ -24,7 +24,15 @@ import org.xnio.conduits.ReadReadyHandler;
  * The connection limiter, in total and per client. It closes excess connections at once, so that
  * open ones keep working and the store has enough file descriptors. Thread-safe.
  */
-public final class ConnectionGate implements ChannelListener<StreamConnection> {
+public final class ConnectionGate {
+  /**
+   * An address with so few connections to a port may overdraw the descriptors, so that probes and
+   * operators get in while an application hoards them.
+   */
+  private static final int FEW_CONNECTIONS = 8;
+
+  private static final int OVERDRAFT = 64;
+
   private final HttpLimits limits;
   private final Protocol inside;
   private final Consumer<String> refused;
@@ -75,41 +83,58 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     return open.get();
   }
 
-  @Override
-  public void handleEvent(StreamConnection connection) {
-    admit(connection, UnaryOperator.identity(), refusal);
+  /** The listener for plain sockets. */
+  ChannelListener<StreamConnection> plain(FileDescriptors descriptors) {
+    return socket -> admit(socket, UnaryOperator.identity(), refusal, descriptors);
   }
 
   /**
    * The listener for sockets that {@code tls} wraps; they count toward the same limits. One that is
    * refused gets no handshake, which would cost more than serving it.
    */
-  ChannelListener<StreamConnection> over(TlsLayer tls) {
-    return socket -> admit(socket, tls::over, Bytes.EMPTY);
+  ChannelListener<StreamConnection> over(TlsLayer tls, FileDescriptors descriptors) {
+    return socket -> admit(socket, tls::over, Bytes.EMPTY, descriptors);
   }
 
-  private void admit(StreamConnection socket, UnaryOperator<StreamConnection> layer, Bytes reply) {
+  private void admit(
+      StreamConnection socket,
+      UnaryOperator<StreamConnection> layer,
+      Bytes reply,
+      FileDescriptors descriptors) {
     Bytes client = ClientNetwork.of(socket.getPeerAddress(InetSocketAddress.class));
-    Optional<String> full = count(client);
+    Optional<String> full = count(client, descriptors);
     if (full.isPresent()) {
       leave(client);
       refused.accept(full.get());
       refuse(socket, reply);
       return;
     }
-    AtomicBoolean left = new AtomicBoolean();
-    Runnable leave =
-        () -> {
-          if (left.compareAndSet(false, true)) {
-            leave(client);
-          }
-        };
     try {
-      enter(socket, layer, leave);
+      enter(socket, layer);
     } catch (RuntimeException e) {
       // For example, the client disconnected before TLS could look up its address.
-      leave.run();
       IoUtils.safeClose(socket);
+    }
+    onClose(socket, () -> leave(client));
+  }
+
+  /** Runs {@code action} once, when {@code socket} is closed, before its present listener. */
+  static void onClose(StreamConnection socket, Runnable action) {
+    AtomicBoolean done = new AtomicBoolean();
+    Runnable once =
+        () -> {
+          if (done.compareAndSet(false, true)) {
+            action.run();
+          }
+        };
+    ChannelListener<? super StreamConnection> before = socket.getCloseListener();
+    socket.setCloseListener(
+        closed -> {
+          once.run();
+          ChannelListeners.invokeChannelListener(socket, before);
+        });
+    if (!socket.isOpen()) {
+      once.run();
     }
   }
 
@@ -123,8 +148,7 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     }
   }
 
-  private void enter(
-      StreamConnection socket, UnaryOperator<StreamConnection> layer, Runnable leave) {
+  private void enter(StreamConnection socket, UnaryOperator<StreamConnection> layer) {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
     FairReadsConduit turns = new FairReadsConduit(raw.getConduit());
     raw.setConduit(
@@ -137,23 +161,25 @@ public final class ConnectionGate implements ChannelListener<StreamConnection> {
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();
     socket.setCloseListener(
         closed -> {
-          leave.run();
           ChannelListeners.invokeChannelListener(socket, before);
           IoUtils.safeClose(connection);
         });
     if (!socket.isOpen()) {
-      leave.run();
       IoUtils.safeClose(connection);
     }
   }
 
   /** Counts a connection; says which limit it is beyond, if it is. */
-  private Optional<String> count(Bytes client) {
+  private Optional<String> count(Bytes client, FileDescriptors descriptors) {
     int ofClient = ofClients.merge(client, 1, Integer::sum);
     if (open.incrementAndGet() > limits.connectionsMax()) {
       return Optional.of("connections");
     }
-    return ofClient > limits.connectionsPerAddress() ? Optional.of("address") : Optional.empty();
+    if (ofClient > limits.connectionsPerAddress()) {
+      return Optional.of("address");
+    }
+    long left = descriptors.left() + (ofClient <= FEW_CONNECTIONS ? OVERDRAFT : 0);
+    return left > 0 ? Optional.empty() : Optional.of("descriptors");
   }
 
   private void leave(Bytes client) {

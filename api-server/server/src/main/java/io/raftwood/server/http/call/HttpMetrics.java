@@ -69,6 +69,7 @@ public final class HttpMetrics {
             .register(registry);
     refusedConnections.initLabelValues("connections");
     refusedConnections.initLabelValues("address");
+    refusedConnections.initLabelValues("descriptors");
   }
 
   /** Registers a gauge that is read at each scrape. */

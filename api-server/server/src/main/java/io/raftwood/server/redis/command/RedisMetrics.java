@@ -61,6 +61,7 @@ public final class RedisMetrics {
     // A rate misses the first refusals unless the series begins at 0.
     refused.initLabelValues("connections");
     refused.initLabelValues("address");
+    refused.initLabelValues("descriptors");
     GaugeWithCallback.builder()
         .name("raftwood_redis_connections")
         .help("Open connections of Redis' clients.")
