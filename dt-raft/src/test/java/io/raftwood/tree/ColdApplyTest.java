@@ -69,6 +69,7 @@ class ColdApplyTest {
   private static final int APART = 8;
 
   private static final String PADDING = "x".repeat(2100);
+  private static final String CALL = "eval redis.call(unpack(ARGV)) 0 ";
   private static final Bytes VALUE = Bytes.utf8(PADDING);
   private static final TreeId TREE = TreeId.of("tree");
   private static final Step STRINGS = call(0, "mset", "k# @");
@@ -137,8 +138,47 @@ class ColdApplyTest {
             entry(n -> tree(new TreeCommand.Delete(TREE, n, Optional.empty())))));
   }
 
+  /** Commands that name many rows. Those that a script calls are not known until it runs. */
+  static Stream<Named<Kind>> namingManyRows() {
+    Step filter = call(0, "bf.insert b capacity 2000000 items", "#a #b #c #d #e #f #g #h");
+    Step pending =
+        (group, numbers) -> {
+          IntStream.range(0, 4 * numbers.size())
+              .forEach(i -> group.call("xadd", "x", numbers.get(i / 4) + "-*", "f", "v"));
+          group.call("xgroup", "create", "x", "g", "0");
+          group.call("xreadgroup", "group", "g", "c".repeat(500), "streams", "x", ">");
+        };
+    Step fields = call(0, "hset h", "f# @");
+    Step members = call(0, "sadd s", "#@");
+    Step scores = call(0, "zadd z", "# #@");
+    return Stream.of(
+        kind("BF.MADD", filter, call(0, "bf.madd b", "#")),
+        kind("BF.INSERT in a script", filter, scripted("bf.insert b items", "#")),
+        kind("BF.MEXISTS in a script", filter, scripted("bf.mexists b", "#a")),
+        kind("XDEL", singly("xadd x # f @"), call(0, "xdel x", "#")),
+        kind("XACK", pending, call(0, "xack x g", "#")),
+        kind("XCLAIM", pending, call(0, "xclaim x g other 0", "#")),
+        kind("MGET in MULTI", singly("set k# @@@"), queued("mget", "k#")),
+        kind("HMGET in MULTI", fields, queued("hmget h", "f#")),
+        kind("SMISMEMBER in MULTI", members, queued("smismember s", "#@")),
+        kind("ZMSCORE in MULTI", scores, queued("zmscore z", "#@")),
+        kind("BF.MEXISTS in MULTI", filter, queued("bf.mexists b", "#a")),
+        kind(
+            "HMGET in a script, in a database",
+            call(3, "hset h", "f# @"),
+            call(3, CALL + "hmget h", "f#")),
+        kind("MGET in a script", singly("set k# @@@"), scripted("mget", "k#")),
+        kind("EXISTS in a script", singly("set k#@ v"), scripted("exists", "k#@")),
+        kind("MSET in a script", STRINGS, scripted("mset", "k# new")),
+        kind("HEXPIRE in a script", fields, scripted("hexpire h 100 fields " + NAMED, "f#")),
+        kind("HSET in a script", fields, scripted("hset h", "f# new")),
+        kind("SADD in a script", members, scripted("sadd s", "#@")),
+        kind("GEOPOS in a script", scores, scripted("geopos z", "#@")),
+        kind("ZADD in a script", scores, scripted("zadd z", "# #@")));
+  }
+
   @ParameterizedTest
-  @MethodSource("kinds")
+  @MethodSource({"kinds", "namingManyRows"})
   void applyLeavesTheReadsToThePool(Kind kind) {
     replay(kind, () -> {});
 
@@ -246,12 +286,20 @@ class ColdApplyTest {
         .toList();
   }
 
+  private static List<Bytes> words(String start, String part, List<String> numbers) {
+    List<Bytes> call = new ArrayList<>(words(start, ""));
+    numbers.forEach(n -> call.addAll(words(part, n)));
+    return call;
+  }
+
   private static Step call(int database, String start, String part) {
-    return (group, numbers) -> {
-      List<Bytes> call = new ArrayList<>(words(start, ""));
-      numbers.forEach(n -> call.addAll(words(part, n)));
-      assertThat(group.callIn(database, call)).isNotInstanceOf(RedisReply.Error.class);
-    };
+    return (group, numbers) ->
+        assertThat(group.callIn(database, words(start, part, numbers)))
+            .isNotInstanceOf(RedisReply.Error.class);
+  }
+
+  private static Step scripted(String start, String part) {
+    return call(0, CALL + start, part);
   }
 
   private static Step singly(String call) {
@@ -259,12 +307,20 @@ class ColdApplyTest {
   }
 
   private static Step multi(String call) {
-    return (group, numbers) -> {
-      List<RedisCommand> steps = new ArrayList<>();
-      numbers.forEach(n -> steps.add(CommandTable.parse(words(call, n)).orElseThrow()));
-      steps.add(CommandTable.parse(words("incr done", "")).orElseThrow());
-      group.execute(new RedisTransaction(Map.of(), steps), TestOptions.INLINE).join();
-    };
+    return (group, numbers) -> execute(group, numbers.stream().map(n -> words(call, n)));
+  }
+
+  private static Step queued(String start, String part) {
+    return (group, numbers) -> execute(group, Stream.of(words(start, part, numbers)));
+  }
+
+  /** Runs {@code calls} in a transaction that writes. */
+  private static void execute(InMemoryRedis group, Stream<List<Bytes>> calls) {
+    List<RedisCommand> steps =
+        Stream.concat(calls, Stream.of(words("incr done", "")))
+            .map(call -> CommandTable.parse(call).orElseThrow())
+            .toList();
+    group.execute(new RedisTransaction(Map.of(), steps), TestOptions.INLINE).join();
   }
 
   private static Step entry(Function<Bytes, Command> command) {

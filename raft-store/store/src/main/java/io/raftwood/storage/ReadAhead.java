@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,10 @@ public final class ReadAhead {
   private final StorageView tablet;
   private final DiskReads disk;
   private final Deque<Iterator<Probe>> expected = new ArrayDeque<>();
+
+  /** What the running step of a command reads; it goes first, and ends with that step. */
+  private final Deque<Iterator<Probe>> ofStep = new ArrayDeque<>();
+
   private long knownReads;
   private long waitedNanos;
 
@@ -44,13 +49,24 @@ public final class ReadAhead {
     knownReads = DiskReads.ofThread();
   }
 
+  /** Runs {@code step}, which reads what {@code probe} does. Steps do not nest. */
+  public <T> T during(Probe probe, Supplier<T> step) {
+    ofStep.push(List.of(probe).iterator());
+    knownReads = DiskReads.ofThread();
+    try {
+      return step.get();
+    } finally {
+      ofStep.clear();
+    }
+  }
+
   public void clear() {
     expected.clear();
   }
 
   /** The tablet's row under {@code key}. */
   public Optional<Bytes> get(Bytes key) {
-    if (expected.isEmpty() || !disk.isSlow()) {
+    if (expected.isEmpty() && ofStep.isEmpty() || !disk.isSlow()) {
       return tablet.get(key);
     }
     noticeMisses();
@@ -82,28 +98,34 @@ public final class ReadAhead {
   }
 
   private void runProbes() {
+    runProbes(expected, runProbes(ofStep, PROBES_PER_MISS));
+  }
+
+  /** Returns how many of {@code limit} are left. */
+  private int runProbes(Deque<Iterator<Probe>> probes, int limit) {
     Deque<CompletableFuture<Stream<Probe>>> cold = new ArrayDeque<>();
-    int left = PROBES_PER_MISS;
-    while (left > 0 && hasNext()) {
-      for (; left > 0 && hasNext(); left--) {
-        Probe probe = expected.element().next();
+    int left = limit;
+    while (left > 0 && hasNext(probes)) {
+      for (; left > 0 && hasNext(probes); left--) {
+        Probe probe = probes.element().next();
         try {
-          expected.push(DiskReads.limited(0, () -> run(probe)).iterator());
+          probes.push(DiskReads.limited(0, () -> run(probe)).iterator());
         } catch (CacheMissException e) {
           cold.push(start(probe));
         }
       }
       while (!cold.isEmpty()) {
-        expected.push(cold.pop().join().iterator());
+        probes.push(cold.pop().join().iterator());
       }
     }
+    return left;
   }
 
-  private boolean hasNext() {
-    while (!expected.isEmpty() && !expected.element().hasNext()) {
-      expected.pop();
+  private static boolean hasNext(Deque<Iterator<Probe>> probes) {
+    while (!probes.isEmpty() && !probes.element().hasNext()) {
+      probes.pop();
     }
-    return !expected.isEmpty();
+    return !probes.isEmpty();
   }
 
   private CompletableFuture<Stream<Probe>> start(Probe probe) {

@@ -24,7 +24,7 @@ public interface StorageView {
    */
   default void prefetch(List<Bytes> keys) {}
 
-  /** Present for a batch of a tablet on disk, but not for metered or prefixed views of it. */
+  /** Present for a batch of a tablet on disk, but not for prefixed views of it. */
   default Optional<ReadAhead> readAhead() {
     return Optional.empty();
   }

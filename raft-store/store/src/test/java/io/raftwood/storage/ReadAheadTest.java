@@ -73,6 +73,14 @@ class ReadAheadTest {
   }
 
   @Test
+  void aStepsProbesRunOnlyWhileItDoes() {
+    ahead.during(rows(1000), () -> ahead.get(key(0)));
+    assertThat(cached).hasSize(ReadAhead.PROBES_PER_MISS - 1);
+    ahead.get(key(cached.size()));
+    assertThat(cached).hasSize(ReadAhead.PROBES_PER_MISS);
+  }
+
+  @Test
   void aCursorsMissCountsAtTheNextLookup() {
     cached.add(key(0));
     ahead.expect(rows(10));

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
@@ -131,6 +132,11 @@ public final class CommandTable {
     @Override
     public RedisReply read(QueryContext context, RedisRead command) {
       return command.dispatch(new KeyReader(context));
+    }
+
+    @Override
+    public Prefetch named(int database, CommandSpec spec, List<Bytes> arguments) {
+      return RedisPrefetches.named(database, spec, arguments);
     }
   }
 

@@ -10,19 +10,26 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectWrite;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.SortedSetRead;
 import io.raftwood.redis.SortedSetWrite;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.key.KeyReader;
 import io.raftwood.redis.machine.key.KeyWriter;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.slot.SlotRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Divides Redis commands into prefetches of one key or element each. */
@@ -63,6 +70,19 @@ final class RedisPrefetches {
   }
 
   static Prefetch of(RedisRead read) {
+    if (read instanceof RedisRead.GetMany get) {
+      return Prefetch.each(
+          get.keys(), (scratch, key) -> new FoundNames(scratch.asQuery()).find(key));
+    }
+    if (read instanceof ObjectRead.GetFields get) {
+      return reading(get.key(), get.fields());
+    }
+    if (read instanceof ObjectRead.HasElements has) {
+      return reading(has.key(), has.elements());
+    }
+    if (read instanceof SortedSetRead.Scores scores) {
+      return reading(scores.key(), scores.members());
+    }
     return withKeys(
         Prefetch.of(scratch -> read.dispatch(new KeyReader(scratch.asQuery()))), read.keys());
   }
@@ -73,23 +93,63 @@ final class RedisPrefetches {
     List<Bytes> keys = spec.keyFinder().apply(arguments);
     boolean runs =
         !keys.isEmpty() && !spec.has(CommandFlag.SCRIPT) && !spec.has(CommandFlag.DUMP_PAYLOAD);
-    Prefetch whole =
-        Prefetch.of(
-            scratch ->
-                new CommandContext(
-                        new CommandTable.AtLevel(scratch.level()),
-                        invocation,
-                        scratch,
-                        () -> scratch)
-                    .run(spec, (name, span) -> {}));
-    Prefetch named =
-        keys.size() == 1
-            ? elements(keys.get(0), arguments.subList(2, arguments.size()))
-            : Prefetch.each(keys, RedisPrefetches::lookUp);
+    Prefetch whole = Prefetch.of(scratch -> run(spec, invocation, scratch));
     return scratch ->
         Stream.concat(
-            in(invocation.database(), named).run(scratch),
+            named(invocation.database(), spec, arguments).run(scratch),
             runs ? Stream.of(whole) : Stream.empty());
+  }
+
+  /** Of the keys and elements in {@code arguments}. It costs nothing until it runs. */
+  static Prefetch named(int database, CommandSpec spec, List<Bytes> arguments) {
+    return in(database, scratch -> divide(spec, arguments).run(scratch));
+  }
+
+  private static Prefetch divide(CommandSpec spec, List<Bytes> arguments) {
+    if (spec.parser().isPresent()) {
+      RedisCommand command = spec.parse(arguments);
+      if (command instanceof RedisWrite write) {
+        return of(write);
+      }
+      if (command instanceof RedisRead read) {
+        return of(read);
+      }
+    }
+    int first = firstItem(spec, arguments);
+    if (first > 0 && first < arguments.size()) {
+      return Prefetch.firstThenEach(
+          arguments.subList(first, arguments.size()),
+          (scratch, item) -> {
+            List<Bytes> single = new ArrayList<>(arguments.subList(0, first));
+            single.add(item);
+            run(spec, new Invocation(single, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL), scratch);
+          });
+    }
+    List<Bytes> keys = spec.keyFinder().apply(arguments);
+    return keys.size() == 1
+        ? elements(keys.get(0), arguments.subList(2, arguments.size()))
+        : Prefetch.each(keys, RedisPrefetches::lookUp);
+  }
+
+  /** Where the items begin, if only the command itself finds the rows of each; else 0. */
+  private static int firstItem(CommandSpec spec, List<Bytes> arguments) {
+    return switch (spec.form().name()) {
+      case "bf.madd", "bf.mexists", "xdel" -> 2;
+      case "xack" -> 3;
+      case "xclaim" -> 5;
+      case "bf.insert" ->
+          IntStream.range(3, arguments.size())
+              .filter(i -> Arguments.lower(arguments.get(i - 1)).equals("items"))
+              .findFirst()
+              .orElse(0);
+      default -> 0;
+    };
+  }
+
+  private static void run(CommandSpec spec, Invocation invocation, ApplyContext scratch) {
+    new CommandContext(
+            new CommandTable.AtLevel(scratch.level()), invocation, scratch, () -> scratch)
+        .run(spec, (name, span) -> {});
   }
 
   static Prefetch in(int database, Prefetch prefetch) {
@@ -98,6 +158,13 @@ final class RedisPrefetches {
 
   private static <T> BiConsumer<ApplyContext, T> writing(Function<List<T>, RedisWrite> command) {
     return (scratch, part) -> command.apply(List.of(part)).dispatch(new KeyWriter(scratch));
+  }
+
+  private static Prefetch reading(Bytes key, List<Bytes> elements) {
+    return Prefetch.firstThenEach(
+        elements,
+        (scratch, name) ->
+            FoundObject.find(scratch.asQuery(), key).ifPresent(found -> found.has(name)));
   }
 
   /** The command itself begins with the first key. */

@@ -121,17 +121,18 @@ class BloomFiltersTest {
   }
 
   @Test
-  void aPrefetchDoesNotTakeItemsForElements() {
+  void aPrefetchTakesEachItemByItself() {
     redis.call("bf.reserve", "f", "0.01", "1000000");
     count(redis, "bf.madd", "in", BATCH);
-    List<Bytes> call = Stream.of("bf.madd", "f", "a", "b").map(Bytes::utf8).toList();
+    List<Bytes> call = Stream.of("bf.madd", "f", "a", "b", "c").map(Bytes::utf8).toList();
     Invocation add = new Invocation(call, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
     StorageBatch batch =
         MeteredBatch.ofCommand(redis.tablet().newBatch(), WorkAccount.of(Long.MAX_VALUE));
     ApplyContext scratch =
         new ApplyContext(batch, 9, redis.clockMillis(), FeatureLevel.NEWEST, ChangeSink.NONE);
 
-    assertThat(new RedisMachine().prefetch(InvocationCodec.encode(add)).run(scratch)).hasSize(1);
+    // The first item has gone ahead; the other two and the whole command follow.
+    assertThat(new RedisMachine().prefetch(InvocationCodec.encode(add)).run(scratch)).hasSize(3);
   }
 
   @Test

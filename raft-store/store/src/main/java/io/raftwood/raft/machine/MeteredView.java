@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.List;
@@ -55,6 +56,11 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
   @Override
   public void prefetch(List<Bytes> keys) {
     view.prefetch(keys);
+  }
+
+  @Override
+  public Optional<ReadAhead> readAhead() {
+    return view.readAhead();
   }
 
   @Override

@@ -10,8 +10,10 @@ import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -75,6 +77,14 @@ public interface Prefetch {
   /** Says that apply is about to do this in {@code group}, which has the entry's own batch. */
   default void expectIn(ApplyContext group) {
     group.batch().readAhead().ifPresent(ahead -> ahead.expect(probe(group, new PrefetchBudget())));
+  }
+
+  /** Like {@link #expectIn}, for a {@code step} that shows only as a command runs; runs it. */
+  default <T> T during(ApplyContext group, Supplier<T> step) {
+    Optional<ReadAhead> ahead = group.batch().readAhead();
+    return ahead.isPresent()
+        ? ahead.get().during(probe(group, new PrefetchBudget()), step)
+        : step.get();
   }
 
   private ReadAhead.Probe probe(ApplyContext real, PrefetchBudget budget) {

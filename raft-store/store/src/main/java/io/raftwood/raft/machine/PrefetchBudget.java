@@ -3,7 +3,10 @@ package io.raftwood.raft.machine;
 import io.raftwood.raft.WorkAccount;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The work that the prefetches of one entry, or of one database's purge, may do. Thread-safe. */
+/**
+ * The work that the prefetches of one entry, of one call of a script, or of one database's purge
+ * may do. Thread-safe.
+ */
 final class PrefetchBudget {
   private static final long LONG_RUN_MAX = 2 << 20;
 

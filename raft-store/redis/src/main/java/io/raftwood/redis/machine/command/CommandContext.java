@@ -8,6 +8,7 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
+import io.raftwood.raft.machine.Prefetch;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
@@ -42,6 +43,9 @@ public final class CommandContext {
   /** The approximate heap overhead of the rows written for one argument. */
   private static final long ARGUMENT_OVERHEAD = 100;
 
+  /** A call with no more arguments names too few rows to read them side by side. */
+  private static final int FEW_ARGUMENTS = 4;
+
   /** The other commands, which a command may run as a part of itself. */
   public interface Commands {
     Optional<CommandSpec> find(String name, List<Bytes> arguments);
@@ -49,6 +53,9 @@ public final class CommandContext {
     RedisReply write(ApplyContext context, RedisWrite command);
 
     RedisReply read(QueryContext context, RedisRead command);
+
+    /** Of the keys and elements that a call in {@code database} names. */
+    Prefetch named(int database, CommandSpec spec, List<Bytes> arguments);
   }
 
   private final Commands commands;
@@ -155,7 +162,12 @@ public final class CommandContext {
               return new RedisReply.Number(1);
             }
           }
-          RedisReply reply = implement(spec, arguments);
+          RedisReply reply =
+              writes.isPresent() && arguments.size() > FEW_ARGUMENTS
+                  ? commands
+                      .named(database, spec, arguments)
+                      .during(writes.get(), () -> implement(spec, arguments))
+                  : implement(spec, arguments);
           if (mode().isFull() && spec.form().writes()) {
             onFullDisks.note(spec, arguments, reply);
           }
