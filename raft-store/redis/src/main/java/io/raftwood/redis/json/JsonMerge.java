@@ -44,33 +44,35 @@ public final class JsonMerge {
       if (match.start >= end) {
         end = match.end();
         JsonMerge merge = new JsonMerge();
-        merge.writeNested(match, match, byStart.navigableKeySet(), patch);
+        merge.writeNested(match, match, byStart.navigableKeySet(), patch, 0);
         edit.replace(match, JsonEdit.Fragment.of(JsonValue.of(merge.out.toBytes(), patch.steps)));
       }
     }
   }
 
-  /** {@code now} is what the merges around it have made of {@code old}. */
+  /**
+   * {@code now} is what the merges around it have made of {@code old}. Each of them keeps its
+   * result until all within it is written; they have {@code heldBytes} together.
+   */
   private void writeNested(
-      JsonValue old, JsonValue now, NavigableSet<Integer> matches, JsonValue patch) {
-    JsonValue next = matches.contains(old.start) ? merged(Optional.of(now), patch) : now;
+      JsonValue old, JsonValue now, NavigableSet<Integer> matches, JsonValue patch, int heldBytes) {
+    boolean isMatch = matches.contains(old.start);
+    JsonValue next = isMatch ? merged(Optional.of(now), patch) : now;
     if (next.kind() != old.kind() || !hasAny(matches, old.start + 1, old.end())) {
       out.value(next);
       return;
     }
-    boolean isObject = old.kind() == Kind.OBJECT;
-    Map<Bytes, JsonValue> withMatches = new HashMap<>();
-    int index = 0;
-    for (JsonValue child : old) {
-      patch.steps.accept(STEPS_PER_MEMBER);
-      if (hasAny(matches, child.start, child.end())) {
-        MemoryMeter.use((long) MEMBER_BYTES + child.start - child.nameStart);
-        withMatches.put(label(child, index), child);
-      }
-      index++;
+    int held = heldBytes + (isMatch ? next.text.length : 0);
+    if (held > JsonEdit.DOCUMENT_BYTES_MAX) {
+      throw RedisSyntaxException.of(
+          "matches within each other have at most "
+              + JsonEdit.DOCUMENT_BYTES_MAX
+              + " bytes together");
     }
+    boolean isObject = old.kind() == Kind.OBJECT;
+    Map<Bytes, JsonValue> withMatches = childrenWithMatches(old, matches);
     out.add(isObject ? '{' : '[');
-    index = 0;
+    int index = 0;
     for (JsonValue child : next) {
       patch.steps.accept(STEPS_PER_MEMBER);
       Bytes label = label(child, index++);
@@ -79,12 +81,27 @@ public final class JsonMerge {
         out.add(label).add(':');
       }
       if (withMatches.containsKey(label)) {
-        writeNested(withMatches.get(label), child, matches, patch);
+        writeNested(withMatches.get(label), child, matches, patch, held);
       } else {
         out.value(child);
       }
     }
     out.add(isObject ? '}' : ']');
+  }
+
+  private static Map<Bytes, JsonValue> childrenWithMatches(
+      JsonValue old, NavigableSet<Integer> matches) {
+    Map<Bytes, JsonValue> withMatches = new HashMap<>();
+    int index = 0;
+    for (JsonValue child : old) {
+      old.steps.accept(STEPS_PER_MEMBER);
+      if (hasAny(matches, child.start, child.end())) {
+        MemoryMeter.use((long) MEMBER_BYTES + child.start - child.nameStart);
+        withMatches.put(label(child, index), child);
+      }
+      index++;
+    }
+    return withMatches;
   }
 
   private static boolean hasAny(NavigableSet<Integer> starts, int from, int to) {

@@ -80,6 +80,18 @@ class JsonLimitsTest {
   }
 
   @Test
+  void aMergeHoldsFewCopiesOfMatchesWithinEachOther() {
+    String tower =
+        "{\"a\":".repeat(20) + "{\"s\":\"" + "x".repeat(1 << 20) + "\"}" + "}".repeat(20);
+    redis.call("json.set", "k", "$", "{\"a\":{\"l\":[" + tower + "," + tower + "]}}");
+    assertThat(redis.call("json.merge", "k", "$..a", "{\"n\":1}")).isEqualTo(RedisReply.OK);
+
+    redis.call("json.set", "k", "$", "{\"a\":".repeat(20) + tower + "}".repeat(20));
+    assertThat(refusal("json.merge", "k", "$..a", "{\"n\":1}"))
+        .isEqualTo("matches within each other have at most 33554431 bytes together");
+  }
+
+  @Test
   void aFilterLooksForAPathFromTheRootOnce() {
     redis.call("json.set", "k", "$", "{\"a\":[" + "1,".repeat(30_000) + "3],\"most\":2}");
     redis.call("json.set", "other", "$", "{\"a\":[1,3],\"most\":0}");
