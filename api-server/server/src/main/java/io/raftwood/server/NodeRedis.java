@@ -7,6 +7,8 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.PeerId;
+import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.pubsub.PubSub;
@@ -23,6 +25,7 @@ import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.member.NodeSubscriptions;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.cluster.ClusterPort;
+import io.raftwood.server.redis.cluster.Voters;
 import io.raftwood.server.redis.sentinel.SentinelPort;
 import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.settings.ConfigTranslation;
@@ -30,6 +33,7 @@ import io.raftwood.tls.TlsIdentity;
 import io.raftwood.watch.EventFeed;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -66,11 +70,6 @@ final class NodeRedis {
     this.limits = data.limits();
     this.failover = failover;
     sentinel = new SentinelPort(failover.election, config.redis().masterName());
-    cluster =
-        new ClusterPort(
-            failover.election,
-            config.node().name(),
-            name -> node.cluster.node(name).map(NodeRecord::zone).filter(zone -> !zone.isEmpty()));
     this.node = node;
     RedisService service =
         new RedisService(
@@ -80,6 +79,12 @@ final class NodeRedis {
             host(data.router(), data.events()),
             view(),
             node.registry);
+    cluster =
+        new ClusterPort(
+            failover.election,
+            config.node().name(),
+            name -> node.cluster.node(name).map(NodeRecord::zone).filter(zone -> !zone.isEmpty()),
+            new Voters(service.groups(), this::voters, this::syncedIndex));
     blocking = service.blocking();
     pubSub = service.pubSub();
     endpoint = service.endpoint();
@@ -143,6 +148,28 @@ final class NodeRedis {
                 .collect(Collectors.toSet()),
         node.machines.expired(),
         limits);
+  }
+
+  /** By the leader's report: the cluster map also names replicas that are still being copied. */
+  private List<String> voters(String group) {
+    List<PeerId> voters =
+        node.board
+            .leader(group, StatusBoard.FRESH)
+            .flatMap(report -> report.replica(group))
+            .map(ReplicaStatus::voters)
+            .orElse(List.of());
+    return node.cluster.nodes().stream()
+        .filter(one -> one.registered() && voters.contains(one.peer()))
+        .map(NodeRecord::name)
+        .toList();
+  }
+
+  private long syncedIndex(String name, String group) {
+    return node.board
+        .report(name, StatusBoard.FRESH)
+        .flatMap(report -> report.replica(group))
+        .map(ReplicaStatus::lastLogIndex)
+        .orElse(0L);
   }
 
   private void registerMetrics() {

@@ -33,6 +33,7 @@ class PubSubClusterTest {
   private static final List<String> KEY_OF_EACH_GROUP = List.of("a", "qa");
 
   private final List<Integer> ports = FreePorts.take(3);
+  private final List<Integer> clusterPorts = FreePorts.take(3);
 
   @TempDir Path directory;
 
@@ -40,7 +41,12 @@ class PubSubClusterTest {
   void subscribersOutliveTheLeader() throws Exception {
     ClusterSpec spec = ClusterSpec.threeNodes().withDataGroups(2);
     for (int i = 0; i < ports.size(); i++) {
-      spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
+      spec =
+          spec.withEnvironment(
+              i,
+              Map.of(
+                  "RAFTWOOD_REDIS_PORT", ports.get(i).toString(),
+                  "RAFTWOOD_REDIS_CLUSTER_PORT", clusterPorts.get(i).toString()));
     }
     try (EmbeddedCluster cluster = EmbeddedCluster.start(spec, directory)) {
       int leader = cluster.awaitLeader("data-0");
@@ -51,11 +57,14 @@ class PubSubClusterTest {
             "it subscribes", LIMIT, () -> doomed.ask("SUBSCRIBE", "news").endsWith(":1\r\n"));
         assertThat(listener.ask("SUBSCRIBE", "news")).endsWith(":1\r\n");
         assertEveryGroupPublishes(publisher, List.of(doomed, listener));
+        assertTheClusterPortAddsUp();
+        assertWaitConfirms(2, leader + 1);
 
         assertCachesAreInvalidated(publisher, leader + 1);
         cluster.stop(leader);
         assertThat(doomed.rest()).isEmpty();
         assertNoGap(publisher, listener);
+        assertWaitConfirms(1, leader + 1);
 
         cluster.start(leader);
         Await.until(
@@ -66,6 +75,35 @@ class PubSubClusterTest {
         assertABlockedSubscriberIsClosed(publisher, leader);
       }
       cluster.awaitEqualReplicas();
+    }
+  }
+
+  private void assertTheClusterPortAddsUp() {
+    Await.until(
+        "one node counts the subscribers",
+        LIMIT,
+        () -> {
+          int sum = 0;
+          for (int port : clusterPorts) {
+            try (RespClient client = new RespClient(port)) {
+              String reply = client.ask("PUBSUB", "NUMSUB", "news");
+              sum += Integer.parseInt(reply.substring(reply.indexOf(':') + 1).strip());
+            }
+          }
+          return sum == 2;
+        });
+  }
+
+  private void assertWaitConfirms(int replicas, int node) throws IOException {
+    try (RespClient client = new RespClient(clusterPorts.get(node % clusterPorts.size()))) {
+      String count = ":" + replicas + "\r\n";
+      client.ask("SET", "order", "7");
+      Await.until(
+          "WAIT and WAITAOF count the copies",
+          LIMIT,
+          () ->
+              client.ask("WAIT", "2", "0").equals(count)
+                  && client.ask("WAITAOF", "1", "2", "0").equals("*2\r\n:1\r\n" + count));
     }
   }
 

@@ -69,6 +69,10 @@ public final class RedisService {
     return endpoint;
   }
 
+  public KvGroups groups() {
+    return groups;
+  }
+
   public Blocking blocking() {
     return blocking;
   }

@@ -32,6 +32,7 @@ import io.raftwood.server.redis.command.TrackingCommands;
 import io.raftwood.server.redis.command.TrackingMetrics;
 import io.raftwood.server.redis.command.TransactionCommands;
 import io.raftwood.server.redis.command.TransactionRunner;
+import io.raftwood.server.redis.command.WaitCommand;
 import io.raftwood.server.redis.connection.ClientRegistry;
 import io.raftwood.server.redis.connection.ClientSocket;
 import io.raftwood.server.redis.connection.RedisConnection;
@@ -164,6 +165,7 @@ public final class RedisEndpoint {
       SharedContext shared,
       RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
+    own.addAll(WaitCommand.all(view, WaitCommand.Replicas.UNASKED));
     own.addAll(LoginCommands.all());
     own.add(metrics.monitors().command(clients::kill));
     TrackingCommands tracking =
@@ -260,6 +262,8 @@ public final class RedisEndpoint {
 
   private void listenForClusterClients(ClusterPort cluster) throws IOException {
     List<LocalCommand> more = new ArrayList<>(cluster.commands());
+    Duration timeout = context.shared().settings().timeouts().request();
+    more.addAll(WaitCommand.all(view, cluster.replicas(view, timeout)));
     // Some libraries look for another master only while they cannot connect to theirs.
     more.add(ServerCommands.unlessCutOff(view, context.commands().get("hello")));
     RedisContext ofCluster = context.with(commandsWith(more, true), context.fence());

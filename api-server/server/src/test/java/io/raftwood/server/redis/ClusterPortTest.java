@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.sentinel.Hello;
@@ -14,6 +15,7 @@ import io.raftwood.server.redis.sentinel.Hello.State;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.Topology;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +116,64 @@ class ClusterPortTest {
     assertThat(ask("ROLE")).isEqualTo("master :0 h2 52 0 h3 53 0");
     assertThat(ask("INFO replication"))
         .contains("role:master connected_slaves:2 slave0:ip=h2,port=52,state=online");
+  }
+
+  /** Clients add up the replies of all nodes. */
+  @Test
+  void onlyTheMasterCountsSubscribers() throws IOException {
+    try (TestRedis real = new TestRedis(TestServer.settings(), new InMemoryRedis());
+        RespClient subscriber = real.connect();
+        RespClient plain = real.connect();
+        RespClient at = new RespClient(real.port(RedisEndpoint.Kind.CLUSTER))) {
+      real.election.tick(
+          hello(1, Choice.NONE),
+          new MasterElection.Cluster(Set.copyOf(NODES), NODES, false, node -> 0, node -> 0));
+      real.election.serve(Hello.LAYOUT.encode(hello(2, new Choice(1, "n2")))).join();
+      subscriber.ask("SUBSCRIBE", "c");
+      subscriber.ask("PSUBSCRIBE", "p*");
+      subscriber.ask("SSUBSCRIBE", "s");
+      String all = "c :1 d :0|s :1|:1|c|s";
+      assertThat(subscriptions(at)).isEqualTo("c :0 d :0|s :0|:0||");
+      assertThat(subscriptions(plain)).isEqualTo(all);
+      assertThat(words(at, "PUBSUB CHANNELS a b")).startsWith("-ERR unknown subcommand or wrong");
+      assertThat(words(at, "PUBSUB NUMPAT a")).startsWith("-ERR wrong number");
+      words(at, "MULTI");
+      words(at, "PUBSUB numsub c");
+      words(at, "PUBLISH c m");
+      assertThat(words(at, "EXEC")).isEqualTo("c :0 :1");
+
+      real.election.serve(Hello.LAYOUT.encode(hello(2, new Choice(2, "n1")))).join();
+      assertThat(subscriptions(at)).isEqualTo(all);
+    }
+  }
+
+  private static String subscriptions(RespClient at) throws IOException {
+    List<String> replies = new ArrayList<>();
+    for (String call : "NUMSUB c d,SHARDNUMSUB s,NUMPAT,CHANNELS,SHARDCHANNELS *".split(",", -1)) {
+      replies.add(words(at, "PUBSUB " + call));
+    }
+    return String.join("|", replies);
+  }
+
+  @Test
+  void aReplicaCountsNoSubscribersForAUserWhoMayNotRead() throws IOException {
+    server.http.user("writer", "p", Role.WRITE);
+    client.ask("AUTH", "writer", "p");
+    assertThat(ask("PUBSUB NUMPAT")).startsWith("-NOPERM");
+  }
+
+  @Test
+  void waitConfirmsBothReplicas() throws IOException {
+    server.hears("n1", "n2", "n3");
+    assertThat(ask("WAIT 2 0")).isEqualTo(":2");
+    assertThat(ask("WAITAOF 1 2 0")).isEqualTo(":1 :2");
+    assertThat(ask("WAIT 2 -1")).isEqualTo("-ERR timeout is negative");
+    ask("MULTI");
+    ask("WAIT 2 0");
+    ask("WAITAOF 1 2 0");
+    assertThat(ask("EXEC")).isEqualTo(":1 :1 :1");
+    server.hears("n1", "n2");
+    assertThat(ask("WAIT 2 0")).isEqualTo(":1");
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.StorePolicy;
+import io.raftwood.server.redis.cluster.Voters;
 import io.raftwood.server.redis.store.RedisBackend;
 import io.raftwood.slot.Crossings;
 import java.util.List;
@@ -57,6 +58,11 @@ public final class TestBackend {
 
   Crossings crossings() {
     return crossings;
+  }
+
+  /** Three voters that have every write. */
+  Voters voters() {
+    return new Voters(data, group -> List.of("n1", "n2", "n3"), (node, group) -> Long.MAX_VALUE);
   }
 
   RedisEndpoint.Pushes pushes() {

@@ -94,7 +94,8 @@ public final class TestRedis implements AutoCloseable {
     http.serveRedis(new RedisGateway(endpoint));
     endpoint.start(
         new SentinelPort(election, "mymaster"),
-        new ClusterPort(election, "n1", node -> Optional.ofNullable(zones.get(node))));
+        new ClusterPort(
+            election, "n1", node -> Optional.ofNullable(zones.get(node)), backend.voters()));
   }
 
   void serveSync(SyncCommands.Source files) {

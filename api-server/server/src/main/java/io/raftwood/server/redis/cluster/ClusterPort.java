@@ -2,16 +2,21 @@ package io.raftwood.server.redis.cluster;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.ClusterSlot;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.command.Subcommands;
+import io.raftwood.server.redis.command.WaitCommand;
 import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.redis.sentinel.Topology;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.NodeView;
 import io.raftwood.server.redis.session.PortMode;
 import io.raftwood.server.redis.session.Session;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -25,7 +30,7 @@ import java.util.function.Function;
  * @param zones the zone of a node, by its name
  */
 public record ClusterPort(
-    MasterElection election, String self, Function<String, Optional<String>> zones)
+    MasterElection election, String self, Function<String, Optional<String>> zones, Voters voters)
     implements PortMode {
   private static final String NO_SHARD =
       "this node knows no master that has a cluster port: ask another node";
@@ -47,6 +52,16 @@ public record ClusterPort(
             ofShard("nodes", 2, (shard, arguments) -> out -> out.text(shard.nodes())),
             ofShard("replicas", 3, (shard, arguments) -> shard.replicasOf(arguments.get(2))),
             ofShard("slaves", 3, (shard, arguments) -> shard.replicasOf(arguments.get(2)))));
+  }
+
+  /** This port lists replicas, so its {@code WAIT} asks them, for at most {@code timeoutMax}. */
+  public WaitCommand.Replicas replicas(NodeView node, Duration timeoutMax) {
+    return (session, wanted, synced, timeoutMillis) -> {
+      boolean shorter = timeoutMillis > 0 && timeoutMillis < timeoutMax.toMillis();
+      Deadline end = Deadline.after(shorter ? Duration.ofMillis(timeoutMillis) : timeoutMax);
+      return voters.confirm(
+          wanted, synced, node.heard(), RequestOptions.linearizable(end, session.executor()));
+    };
   }
 
   private Optional<OneShard> shard(LocalEndpoint node) {

@@ -1,7 +1,6 @@
 package io.raftwood.server.redis.command;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.RespReply;
@@ -13,7 +12,6 @@ import io.raftwood.server.redis.session.Session;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,8 +23,6 @@ public final class ServerCommands {
 
   public static List<LocalCommand> all(NodeView node) {
     return List.of(
-        LocalCommand.of("wait", 3, (session, arguments) -> replicas(node, arguments)),
-        LocalCommand.of("waitaof", 4, (session, arguments) -> synced(node, arguments)),
         pingCommand(session -> admitPing(node, session)).within(Within.QUEUED),
         LocalCommand.of("echo", 2, (session, arguments) -> out -> out.bulk(arguments.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
@@ -128,42 +124,6 @@ public final class ServerCommands {
     Refusals.requireDatabase(session.user(), database);
     session.select(database);
     return OK;
-  }
-
-  /**
-   * {@code WAIT}. An acknowledged write is on a majority of up to three voters: on one replica
-   * besides the leader, unless the node is alone. So there is nothing to wait for or to promise.
-   */
-  private static RespReply replicas(NodeView node, List<Bytes> arguments) {
-    if (RedisNumbers.whole(arguments.get(1)).isEmpty()) {
-      throw LocalCommand.refused("value is not an integer or out of range");
-    }
-    OptionalLong timeout = RedisNumbers.whole(arguments.get(2));
-    if (timeout.isEmpty()) {
-      throw LocalCommand.refused("timeout is not an integer or out of range");
-    }
-    if (timeout.getAsLong() < 0) {
-      throw LocalCommand.refused("timeout is negative");
-    }
-    int replicas = node.heard().get().size() > 1 ? 1 : 0;
-    return out -> out.number(replicas);
-  }
-
-  /** {@code WAITAOF}. That majority has also synced the write to disk. */
-  private static RespReply synced(NodeView node, List<Bytes> arguments) {
-    long local = Arguments.number(arguments.get(1));
-    if (local < 0 || local > 1) {
-      throw LocalCommand.refused("value is out of range, value must between 0 and 1");
-    }
-    if (RedisNumbers.whole(arguments.get(2)).orElse(-1) < 0) {
-      throw LocalCommand.refused("value is out of range, must be positive");
-    }
-    RespReply replicas = replicas(node, arguments.subList(1, arguments.size()));
-    return out -> {
-      out.array(2);
-      out.number(1);
-      replicas.writeTo(out);
-    };
   }
 
   private static RespReply time(Session session, List<Bytes> arguments) {

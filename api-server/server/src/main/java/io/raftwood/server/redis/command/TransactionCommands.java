@@ -172,6 +172,7 @@ public final class TransactionCommands {
             case "select" -> call.with(decideSelect(scratch, call));
             case "client" -> TrackingCommands.inTransaction(session, call);
             case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
+            case "wait", "waitaof" -> call.with(WaitCommand.atOnce(call.own().orElseThrow()));
             default -> call.in(scratch).atomic();
           });
     }

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.session;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.redis.ChannelSet;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
@@ -88,7 +89,11 @@ public record ParsedRequest(
    * {@code AUTH} may have run since it was parsed.
    */
   public ParsedRequest in(Session session) {
-    return in(session.database()).confinedTo(session.user());
+    ParsedRequest bound = in(session.database()).confinedTo(session.user());
+    // Clients of Redis Cluster add up the replies of all nodes, and the master's has every channel.
+    return name.equals("pubsub") && session.node().replication().master().isPresent()
+        ? bound.withoutChannels()
+        : bound;
   }
 
   /** This request for the database {@code selected}, without its user's rights. */
@@ -103,9 +108,18 @@ public record ParsedRequest(
     if (!user.isAsked() || data.isEmpty() || !(data.get() instanceof GenericCommand generic)) {
       return this;
     }
-    Optional<RedisCommand> confined =
-        Optional.of(generic.confinedTo(user.databases(), user.channels()));
-    return new ParsedRequest(name, request, begunNanos, database, confined, own, refusal);
+    return withData(generic.confinedTo(user.databases(), user.channels()));
+  }
+
+  private ParsedRequest withoutChannels() {
+    return data.isPresent() && data.get() instanceof GenericCommand generic
+        ? withData(generic.confinedTo(generic.invocation().allowed(), ChannelSet.NONE))
+        : this;
+  }
+
+  private ParsedRequest withData(RedisCommand command) {
+    return new ParsedRequest(
+        name, request, begunNanos, database, Optional.of(command), own, refusal);
   }
 
   /** The size of the request, with the channels that it carries to the replicas. */
