@@ -83,9 +83,13 @@ public final class ChangeService implements PeerService {
     if (!(question instanceof ChangeRequest.Read read)) {
       return new ChangeReply.Page(replica.changes().end(), true, EncodedChanges.NONE);
     }
-    Optional<ChangeScan> walk = replica.changes().walk(read.from(), read.filter());
+    return page(replica.changes(), read);
+  }
+
+  static ChangeReply page(ChangeRing ring, ChangeRequest.Read read) {
+    Optional<ChangeScan> walk = ring.walk(read.from(), read.filter());
     if (walk.isEmpty()) {
-      return new ChangeReply.TooOld(replica.changes().begin());
+      return new ChangeReply.TooOld(ring.begin());
     }
     ByteWriter changes = new ByteWriter();
     ChangePages.End end =

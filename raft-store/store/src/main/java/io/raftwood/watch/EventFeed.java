@@ -1,13 +1,17 @@
 package io.raftwood.watch;
 
+import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.raft.Deadline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The committed events of all data groups, on any node, each group's in its order. A change of
@@ -17,8 +21,34 @@ import java.util.concurrent.CompletableFuture;
 public interface EventFeed {
   /** The feed of {@code events}, which {@link NodeChanges#ofEvents} has made. */
   static EventFeed of(NodeChanges events) {
-    return (kinds, from, listener) -> EventPump.start(events, kinds, from, listener);
+    return new EventFeed() {
+      @Override
+      public Following follow(
+          Set<ChangeKind> kinds, Map<String, ChangePosition> from, Listener listener) {
+        return EventPump.start(events, kinds, from, listener);
+      }
+
+      @Override
+      public CompletableFuture<Boolean> replay(
+          Moment from, Moment to, ChangeFilter filter, Consumer<KeyEvent> reader, Deadline end) {
+        return new EventReplay(events, filter, reader, end).between(from, to);
+      }
+    };
   }
+
+  /** The state of {@code group} after {@code revision}. */
+  record Moment(String group, long revision) {}
+
+  /**
+   * Gives {@code reader} the events of keys that pass {@code filter} between two moments, whose
+   * groups differ after a split. Runs and completes on any thread, and fails with a {@link
+   * io.raftwood.raft.failure.ReplicationException} only.
+   *
+   * @return false if the replicas no longer have them all, or {@code to} does not descend from
+   *     {@code from}
+   */
+  CompletableFuture<Boolean> replay(
+      Moment from, Moment to, ChangeFilter filter, Consumer<KeyEvent> reader, Deadline end);
 
   /**
    * Gives {@code listener} the events from now on. The newest ones before may come, too.

@@ -291,6 +291,17 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
             });
   }
 
+  /** The local ring's reply to {@code read} if it has news, else that of the other nodes. */
+  CompletableFuture<ChangeReply> pageFor(ChangeRequest.Read read) {
+    ChangeReply own =
+        ring(read.group())
+            .map(here -> ChangeService.page(here, read))
+            .orElseGet(ChangeReply.NotHere::new);
+    return passes(own, read.from())
+        ? CompletableFuture.completedFuture(own)
+        : others.ask(read, reply -> passes(reply, read.from())).exceptionally(silence -> own);
+  }
+
   private boolean isOrigin(String group, ChangePosition place) {
     return map()
         .flatMap(groups -> groups.originOf(group))

@@ -3,6 +3,7 @@ package io.raftwood.watch;
 import static io.raftwood.watch.FakeNodes.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
@@ -11,6 +12,7 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.fixtures.Await;
+import io.raftwood.raft.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +172,36 @@ class EventFeedTest {
     assertThat(nodes.replicas.get(3).events.isAwaited()).isFalse();
     nodes.events(1).follow(BOTH, heard);
     Await.until(PATIENCE, () -> "awaited", nodes.replicas.get(3).events::isAwaited);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aReplayHasTheEventsOfKeysBetweenTwoMoments(int node) {
+    nodes.put("before", "first");
+    publish("message");
+    nodes.put("last", "after");
+    EventFeed feed = nodes.events(node);
+    assertThat(replay(feed, 1, 4)).containsExactly("first", "last");
+    assertThat(replay(feed, 5, 5)).isEmpty();
+    List.of(2, 3).forEach(other -> nodes.replicas.get(other).put("majority"));
+    assertThat(replay(feed, 4, 6)).containsExactly("after", "majority");
+    nodes.replicas.get(1).install(6);
+    assertThat(replay(feed, 4, 6)).containsExactly("after", "majority");
+    overrun();
+    assertThat(replay(feed, 4, 3006)).containsExactly("lost");
+    assertThat(replay(feed, 2406, 3006)).hasSize(600);
+  }
+
+  private static List<String> replay(EventFeed feed, long from, long to) {
+    List<String> keys = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> complete =
+        feed.replay(
+            new EventFeed.Moment(GROUP, from),
+            new EventFeed.Moment(GROUP, to),
+            ChangeFilter.of(Set.of(ChangeKind.OBJECT)),
+            event -> keys.add(event.key().toUtf8()),
+            Deadline.after(PATIENCE));
+    return complete.join() ? keys : List.of("lost");
   }
 
   private void publish(String payload) {

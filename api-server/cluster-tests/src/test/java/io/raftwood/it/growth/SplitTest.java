@@ -101,6 +101,35 @@ class SplitTest {
         .containsOnlyOnce("rpush");
   }
 
+  @Test
+  @Order(6)
+  void aMissingKeyStaysWatchedInTheChild() throws Exception {
+    try (RespClient quiet = redisAt(0);
+        RespClient early = redisAt(1);
+        RespClient late = redisAt(2);
+        RespClient writer = redisAt(0)) {
+      early.ask("WATCH", "vacant");
+      writer.ask("SET", "vacant", "1");
+      writer.ask("DEL", "vacant");
+      quiet.ask("WATCH", "vacant");
+      late.ask("WATCH", "vacant");
+      splits.at(Slot.of(Bytes.utf8("vacant")));
+      assertThat(executes(quiet)).isTrue();
+      assertThat(executes(early)).isFalse();
+      writer.ask("SET", "vacant", "1");
+      writer.ask("DEL", "vacant");
+      assertThat(executes(late)).isFalse();
+    }
+  }
+
+  private static boolean executes(RespClient client) throws IOException {
+    client.ask("MULTI");
+    client.ask("DEL", "vacant");
+    String reply = client.ask("EXEC");
+    assertThat(reply).isIn("*1\r\n:0\r\n", "*-1\r\n");
+    return reply.startsWith("*1");
+  }
+
   private static RespClient redisAt(int node) throws IOException {
     return new RespClient(redisPorts.get(node));
   }

@@ -15,6 +15,7 @@ import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.KeyedWrites;
 import io.raftwood.redis.store.LibraryRepair;
+import io.raftwood.redis.store.MissingKeys;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.redis.store.StorePolicy;
 import io.raftwood.redis.tracking.Invalidator;
@@ -115,6 +116,7 @@ public final class RedisService {
         () -> host.router().bundle(keys),
         Optional.of(blocking),
         new CrossingCounter(groups, policy, host.cluster().crossings()),
+        new MissingKeys(groups, host.events(), host.timer()),
         limits,
         policy.json());
   }

@@ -6,7 +6,6 @@ import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.blocking.BlockedCall;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.pubsub.PubSub;
-import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.tracking.Invalidator;
 import io.raftwood.server.client.access.ConnectionUser;
@@ -150,7 +149,7 @@ public final class RedisEndpoint {
     Duration timeout = shared.settings().timeouts().request();
     SubscriptionFence fence = new SubscriptionFence(shared, () -> pubSub.isStalled(timeout));
     this.json = backend.json();
-    this.common = commands(dispatcher, backend.crossings(), shared, metrics);
+    this.common = commands(dispatcher, backend, shared, metrics);
     Map<String, LocalCommand> commands =
         commandsWith(List.of(SentinelCommands.command(view.ready())), false);
     this.context = new RedisContext(shared, dispatcher, backend, commands, metrics, fence);
@@ -160,10 +159,7 @@ public final class RedisEndpoint {
   }
 
   private List<LocalCommand> commands(
-      Dispatcher dispatcher,
-      CrossingCounter crossings,
-      SharedContext shared,
-      RedisMetrics metrics) {
+      Dispatcher dispatcher, RedisBackend backend, SharedContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(WaitCommand.all(view, WaitCommand.Replicas.UNASKED));
     own.addAll(LoginCommands.all());
@@ -191,7 +187,8 @@ public final class RedisEndpoint {
     Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
     own.addAll(new SubscribeCommands(view, pubSub, shared.settings().timeouts().request()).all());
     own.add(Subcommands.of("pubsub", false));
-    TransactionRunner caller = new TransactionRunner(dispatcher, crossings, shared);
+    TransactionRunner caller =
+        new TransactionRunner(dispatcher, backend.crossings(), backend.missing(), shared);
     own.addAll(TransactionCommands.all(caller, metrics.statistics()));
     own.add(
         Subcommands.of(

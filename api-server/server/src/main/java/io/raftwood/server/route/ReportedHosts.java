@@ -34,7 +34,10 @@ public record ReportedHosts(
         .filter(node -> !node.equals(self) || !keepsUp(group))
         .sorted(
             Comparator.comparing(
-                node -> leader.filter(status -> isMoving(map, status, node)).isPresent()))
+                    (String node) ->
+                        leader.filter(status -> isMoving(map, status, node)).isPresent())
+                // A host that hangs would cost each request its timeout.
+                .thenComparing(node -> !runs(node, group)))
         .toList();
   }
 

@@ -76,6 +76,7 @@ public final class TestBackend {
         bundles,
         blocking,
         new CrossingCounter(data, StorePolicy.flushing(any -> false), crossings),
+        data.newMissingKeys(),
         new LimitGate(),
         () -> true);
   }

@@ -20,10 +20,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Random transactions of one client, while another one writes, answered as Redis 7.0 answers them.
- * The other one removes nothing: that a key came and went unseen is noticed by Redis only.
- */
+/** Random transactions of one client, while another writes and deletes, compared with Redis 7.0. */
 class TransactionComparisonIT {
   private static final long SEED = Long.getLong("raftwood.redis.seed", 20261222);
   private static final int ROUNDS = Integer.getInteger("raftwood.redis.rounds", 50);
@@ -149,7 +146,8 @@ class TransactionComparisonIT {
       boolean byOther = random.nextInt(5) == 0;
       int kind = byOther ? 0 : random.nextInt(4);
       List<String> choices = kind < 2 ? WRITES : kind == 2 ? OTHERS : OF_TRANSACTIONS;
-      String call = choices.get(random.nextInt(choices.size()));
+      String call =
+          byOther && random.nextBoolean() ? "DEL k" : choices.get(random.nextInt(choices.size()));
       StringBuilder named = new StringBuilder();
       for (String argument : call.split(" ")) {
         String chosen = argument.equals("d") ? "" + random.nextInt(2) : argument;

@@ -16,11 +16,12 @@ import io.raftwood.server.http.TestServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions between connections, and what they may have; {@code transactions.txt} has more. */
 class TransactionsTest {
@@ -97,18 +98,41 @@ class TransactionsTest {
     assertThat(client.ask("WATCH", "k".repeat(20_000))).isEqualTo(OK);
   }
 
-  /** The client has acted on a value that is gone. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET job 1; DEL job",
+        "SET job 1; GETDEL job",
+        "SET job 1; PEXPIREAT job 1",
+        "SET job 1; FLUSHDB",
+        "SET job 1; RENAME job other",
+        "SET job 1; MOVE job 1",
+        "SET other 1; RENAME other job; RENAME job other",
+        "HSET other f 1; COPY other job; HDEL job f",
+        "SELECT 1; SADD job m; MOVE job 0; SELECT 0; SPOP job",
+        "RPUSH job 1; BLPOP job 1",
+        "XGROUP CREATE job g $ MKSTREAM; UNLINK job",
+        "BF.RESERVE job 0.1 10; DEL job",
+        "JSON.SET job $ 1; JSON.DEL job",
+        "MULTI; SET job 1; DEL job; EXEC",
+        "EVAL \"redis.call('incr','job') redis.call('del','job')\" 0"
+      })
+  void aKeyThatCameAndWentHasChanged(String calls) throws IOException {
+    assertThat(last(client, "WATCH none job")).isEqualTo(OK);
+    assertThat(last(other, calls.split("; "))).doesNotStartWith("-");
+    assertThat(last(other, "EXISTS job")).isEqualTo(":0\r\n");
+    assertThat(last(client, "WATCH job", "MULTI", "SET done 1", "EXEC")).isEqualTo(CHANGED);
+    assertThat(last(client, "WATCH job", "MULTI", "INCR done", "EXEC")).isEqualTo("*1\r\n:1\r\n");
+  }
+
   @Test
-  void aKeyThatWasSeenAndIsGoneAgainHasChanged() throws IOException {
-    String many = "MGET job" + " k".repeat(100);
-    for (String look : List.of("GET job", "EXISTS job", "SETNX job 2", "GET unrelated", many)) {
-      assertThat(last(client, "WATCH job")).isEqualTo(OK);
-      assertThat(last(other, "SET job 1")).isEqualTo(OK);
-      last(client, look);
-      assertThat(last(other, "DEL job")).isEqualTo(":1\r\n");
-      assertThat(last(client, "MULTI", "SET done 1", "EXEC")).as(look).isEqualTo(CHANGED);
-    }
-    assertThat(last(client, "EXISTS done")).isEqualTo(":0\r\n");
+  void aMissingKeyIsNotChangedByOtherKeysOrByWhatPrecededItsWatch() throws IOException {
+    last(client, "WATCH first");
+    last(other, "SET job 1", "DEL job");
+    last(client, "WATCH job");
+    last(other, "RPUSH jobs 1", "LPOP jobs", "DEL job", "SET job 1 XX", "FLUSHALL");
+    last(other, "SELECT 1", "SET job 1", "DEL job");
+    assertThat(last(client, "MULTI", "INCR job", "EXEC")).isEqualTo("*1\r\n:1\r\n");
   }
 
   @Test

@@ -39,6 +39,12 @@ class ReportedHostsTest {
     assertThat(at("n1").toAsk(map, GROUP)).containsExactly("n2", "n3", "n1");
   }
 
+  @Test
+  void aSilentHostIsAskedLast() {
+    reports(3, ReplicaStatus.Role.FOLLOWER);
+    assertThat(at("n1").toAsk(map, GROUP)).containsExactly("n3", "n2");
+  }
+
   private Stream<String> keepingUp() {
     return Stream.of("n1", "n2", "n3").filter(node -> at(node).keepsUp(GROUP));
   }
@@ -50,11 +56,15 @@ class ReportedHostsTest {
   }
 
   private void leads(int number) {
+    reports(number, ReplicaStatus.Role.LEADER);
+  }
+
+  private void reports(int number, ReplicaStatus.Role role) {
     NodeRecord node = Formations.node(number);
     ReplicaStatus status =
         new ReplicaStatus(
             GROUP,
-            ReplicaStatus.Role.LEADER,
+            role,
             Optional.of(node.name()),
             number,
             0,

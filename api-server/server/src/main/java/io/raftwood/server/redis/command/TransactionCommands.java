@@ -12,6 +12,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.server.redis.command.TransactionRunner.Found;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.LocalCommand;
@@ -96,21 +97,23 @@ public final class TransactionCommands {
         RedisSyntax.keys(arguments).stream()
             .map(key -> new Watched(session.database(), key))
             .toList();
-    if (transaction.hasChanged()) {
-      transaction.endWatch();
-      return CompletableFuture.completedFuture(OK);
-    }
     return caller
-        .ask(session, RedisTransaction.revisions(keys))
-        .thenApply(TransactionCommands::requireSuccess)
-        .thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
+        .watch(session, keys)
+        .thenApply(
+            found -> {
+              requireSuccess(found.revisions());
+              return out -> out.reply(watch(transaction, keys, found));
+            });
   }
 
-  private static RedisReply watch(MultiState transaction, List<Watched> keys, RedisReply found) {
-    Iterator<RedisReply> revisions = ((RedisReply.Array) found).replies().iterator();
+  private RedisReply watch(MultiState transaction, List<Watched> keys, Found found) {
+    Iterator<RedisReply> revisions = ((RedisReply.Array) found.revisions()).replies().iterator();
     for (Watched key : keys) {
       long revision = ((RedisReply.Number) revisions.next()).number();
-      Optional<RedisReply.Error> error = transaction.watch(key, revision);
+      Optional<RedisReply.Error> error =
+          revision == 0
+              ? transaction.watchMissing(key, found.moments().get(key), caller.missing())
+              : transaction.watch(key, revision);
       if (error.isPresent()) {
         return error.get();
       }
@@ -125,7 +128,7 @@ public final class TransactionCommands {
       throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
     }
     requireDatabases(session, ended);
-    if (ended.changed()) {
+    if (ended.unguarded()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
     List<ParsedRequest> calls = resolve(session, ended.calls());
@@ -139,7 +142,7 @@ public final class TransactionCommands {
     }
     List<RedisCommand> data = ofData.stream().map(ParsedRequest::inTransaction).toList();
     return caller
-        .ask(session, new RedisTransaction(ended.watched(), data))
+        .askUnlessCreated(session, new RedisTransaction(ended.watched(), data), ended.missing())
         .thenApply(done -> replyToExec(statistics, session, calls, done));
   }
 

@@ -85,11 +85,6 @@ public final class BlockingRequests {
     if (result.isEmpty()) {
       return;
     }
-    if (session.transaction().watchesAbsence()
-        && result.get().reply().filter(reply -> !reply.equals(RedisReply.NO_ARRAY)).isPresent()) {
-      // The pop may have emptied a watched key that was created after WATCH.
-      session.transaction().noteChange();
-    }
     result.get().reply().ifPresentOrElse(write, session::end);
     result.get().receipt().ifPresent(this::keep);
   }

@@ -8,11 +8,9 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.Wakeups;
 import io.raftwood.redis.blocking.BlockingReply;
 import io.raftwood.redis.store.ConnectionStore;
@@ -77,11 +75,6 @@ final class DataRequests {
           context.backend().crossings().countWaiting(first.name(), first.data().orElseThrow());
       var unused = reply.whenComplete((done, failure) -> ended.run());
       result.await(reply, () -> replyBlocked(first, reply));
-      return;
-    }
-    if (session.transaction().watchesAbsence()) {
-      count(first);
-      askWatching(first);
       return;
     }
     if (session.tracking().isMarked()) {
@@ -181,39 +174,6 @@ final class DataRequests {
       readsHere = reply.isDone();
     }
     result.await(reply, () -> sender.send(call, reply));
-  }
-
-  /**
-   * A watched key that did not exist could be created, seen by the client and deleted before {@code
-   * EXEC}. So each request that may see it also checks the watched keys.
-   */
-  private void askWatching(ParsedRequest call) {
-    if (call.atomic().refusal().isPresent()) {
-      session.transaction().noteChange();
-      ask(call);
-      return;
-    }
-    RedisTransaction looking =
-        new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
-    CompletableFuture<Replicated<RedisReply>> looked = execute(call.name(), looking, alone());
-    result.await(looked, () -> replyWatching(call, looked));
-  }
-
-  private void replyWatching(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> looked) {
-    if (failure(looked).isPresent()) {
-      sender.send(call, looked);
-      return;
-    }
-    RedisReply found = looked.join().value();
-    if (found instanceof RedisReply.Array one) {
-      sender.send(call, one.replies().get(0));
-      return;
-    }
-    // If check and request do not fit together, assume a change: the request runs unchecked.
-    if (found.equals(RedisReply.NO_ARRAY) || found.equals(RedisErrors.CROWDED)) {
-      session.transaction().noteChange();
-    }
-    ask(call);
   }
 
   private void askTogether(List<ParsedRequest> calls) {

@@ -200,6 +200,7 @@ public final class RequestQueue {
     subscriptions.close();
     session.subscriptions().clear();
     session.tracking().close();
+    session.transaction().close();
     session.memory().close();
     untaken.close();
   }

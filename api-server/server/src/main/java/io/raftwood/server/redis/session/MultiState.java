@@ -6,8 +6,10 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.store.MissingKeys;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.watch.EventFeed.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +30,11 @@ public final class MultiState {
 
   private final ConnectionMemory memory;
   private final Map<Watched, Long> watched = new HashMap<>();
+  private final List<MissingKeys.Watch> missing = new ArrayList<>();
   private List<ParsedRequest> calls = new ArrayList<>();
   private boolean open;
   private boolean refused;
-  private boolean changed;
+  private boolean closed;
 
   /** How many {@code WATCH} calls have begun and not succeeded. */
   private int failedWatches;
@@ -53,11 +56,16 @@ public final class MultiState {
   /**
    * A closed transaction, as {@code EXEC} receives it.
    *
+   * @param missing the watched keys that did not exist
    * @param refused whether one of the calls was refused, so that none is executed
-   * @param changed whether a watched key is known to have changed
+   * @param unguarded whether a {@code WATCH} has failed
    */
   public record Ended(
-      List<ParsedRequest> calls, Map<Watched, Long> watched, boolean refused, boolean changed) {}
+      List<ParsedRequest> calls,
+      Map<Watched, Long> watched,
+      List<MissingKeys.Watch> missing,
+      boolean refused,
+      boolean unguarded) {}
 
   /** Whether {@code MULTI} was called, and nothing yet that ends it. */
   public boolean isOpen() {
@@ -66,7 +74,7 @@ public final class MultiState {
 
   /** Whether no {@code MULTI} or {@code WATCH} bears on the next transaction. */
   public boolean isBlank() {
-    return !open && watched.isEmpty() && !changed && failedWatches == 0;
+    return !open && watched.isEmpty() && failedWatches == 0;
   }
 
   /** The database of the last queued {@code SELECT}. */
@@ -94,7 +102,7 @@ public final class MultiState {
     refused = open;
     if (refused) {
       calls = new ArrayList<>();
-      watched.clear();
+      unwatch();
       release();
     }
   }
@@ -201,23 +209,31 @@ public final class MultiState {
     return error;
   }
 
+  /** Watches {@code key}, which was found missing after {@code since}. */
+  public Optional<RedisReply.Error> watchMissing(Watched key, Moment since, MissingKeys keys) {
+    boolean known = watched.containsKey(key);
+    Optional<RedisReply.Error> error = watch(key, 0);
+    if (!known && error.isEmpty() && !closed) {
+      missing.add(keys.watch(key, since));
+    }
+    return error;
+  }
+
   /** The watched keys with their revisions. */
   public Map<Watched, Long> watched() {
     return watched;
   }
 
-  /** Whether a key is watched that did not exist. */
-  public boolean watchesAbsence() {
-    return !changed && watched.containsValue(0L);
+  private void unwatch() {
+    watched.clear();
+    missing.forEach(MissingKeys.Watch::close);
+    missing.clear();
   }
 
-  public void noteChange() {
-    changed = true;
-  }
-
-  /** Whether a watched key is known to have changed. */
-  public boolean hasChanged() {
-    return changed;
+  /** The connection has closed, perhaps with a {@code WATCH} in flight. */
+  public void close() {
+    closed = true;
+    missing.forEach(MissingKeys.Watch::close);
   }
 
   /** Closes the transaction. Its requests keep their memory until {@link #settle}. */
@@ -228,14 +244,14 @@ public final class MultiState {
         new Ended(
             calls,
             Map.copyOf(watched),
+            List.copyOf(missing),
             refused || unguarded && watched.isEmpty(),
-            changed || unguarded);
+            unguarded);
     failedWatches = 0;
     calls = new ArrayList<>();
-    watched.clear();
+    unwatch();
     open = false;
     refused = false;
-    changed = false;
     return ended;
   }
 

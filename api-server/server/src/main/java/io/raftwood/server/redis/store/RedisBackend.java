@@ -7,6 +7,7 @@ import io.raftwood.redis.eviction.LimitGate;
 import io.raftwood.redis.store.CrossingCounter;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.redis.store.LeaseReads;
+import io.raftwood.redis.store.MissingKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ public record RedisBackend(
     Supplier<Bundle> bundles,
     Optional<Blocking> blocking,
     CrossingCounter crossings,
+    MissingKeys missing,
     LimitGate limits,
     BooleanSupplier json) {
   /** See {@link Blocking#pushing}. */

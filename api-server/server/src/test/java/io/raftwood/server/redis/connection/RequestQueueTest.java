@@ -12,8 +12,6 @@ import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.port.SharedContext;
@@ -229,27 +227,6 @@ class RequestQueueTest {
       replies.writeTo(taker);
       assertThat(taker.text).hasToString("+a\r\n+b\r\n+c\r\n+OK\r\n$1\r\n1\r\n+d\r\n");
       assertThat(asked).containsExactly(3, 1, 2, 1);
-    }
-  }
-
-  /** It might have seen a key that is gone again when {@code EXEC} looks. */
-  @Test
-  void whatCannotBeAskedTogetherWithWatchedKeysCountsAsTheirChange() throws IOException {
-    try (TestServer http = new TestServer(TestServer.settings())) {
-      RedisStore crowded =
-          (command, options) ->
-              CompletableFuture.completedFuture(
-                  new Replicated<>(
-                      command instanceof RedisTransaction ? RedisErrors.CROWDED : RedisReply.OK,
-                      1,
-                      false));
-      Session session = session(http);
-      RequestQueue queue = queue(http, crowded, session);
-      session.transaction().watch(new Watched(0, Bytes.utf8("job")), 0);
-      queue.add(request("SET", "job", "1"), 0);
-      queue.run();
-      assertThat(replies.length()).as("OK").isEqualTo(5);
-      assertThat(session.transaction().hasChanged()).isTrue();
     }
   }
 

@@ -1,0 +1,75 @@
+package io.raftwood.watch;
+
+import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.watch.EventFeed.Moment;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One call of {@link EventFeed#replay}. It reads page by page, from any replica that has them. */
+record EventReplay(
+    NodeChanges feed, ChangeFilter filter, Consumer<KeyEvent> reader, Deadline deadline) {
+  private static final int PAGE_BYTES = 32 << 10;
+
+  /** A command's rows are visible a moment before its events. */
+  private static final long RETRY_MILLIS = 2;
+
+  CompletableFuture<Boolean> between(Moment from, Moment to) {
+    ChangePosition until = ChangePosition.behind(to.revision());
+    if (from.group().equals(to.group())) {
+      return from.revision() > to.revision()
+          ? complete(false)
+          : read(to.group(), ChangePosition.behind(from.revision()), until);
+    }
+    Optional<WatchedGroups.Origin> origin = feed.map().flatMap(map -> map.originOf(to.group()));
+    if (origin.isEmpty()) {
+      return complete(false);
+    }
+    ChangePosition split = origin.get().place();
+    return between(from, new Moment(origin.get().parent(), split.revision()))
+        .thenCompose(inParent -> inParent ? read(to.group(), split, until) : complete(false));
+  }
+
+  private CompletableFuture<Boolean> read(String group, ChangePosition from, ChangePosition until) {
+    if (from.compareTo(until) >= 0) {
+      return complete(true);
+    }
+    if (deadline.passed()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException(group + ": no node has the events from " + from));
+    }
+    return feed.pageFor(new ChangeRequest.Read(group, from, filter, PAGE_BYTES))
+        .thenCompose(
+            reply -> {
+              if (reply instanceof ChangeReply.TooOld) {
+                return complete(false);
+              }
+              if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
+                Executor later =
+                    CompletableFuture.delayedExecutor(
+                        RETRY_MILLIS, TimeUnit.MILLISECONDS, feed.thread());
+                return on(later, () -> read(group, from, until));
+              }
+              page.changes().before(until).decode().stream().map(KeyEvent::of).forEach(reader);
+              return page.next().compareTo(until) >= 0
+                  ? complete(true)
+                  : on(feed.thread(), () -> read(group, page.next(), until));
+            });
+  }
+
+  private static CompletableFuture<Boolean> on(
+      Executor thread, Supplier<CompletableFuture<Boolean>> rest) {
+    return CompletableFuture.supplyAsync(rest, thread).thenCompose(result -> result);
+  }
+
+  private static CompletableFuture<Boolean> complete(boolean all) {
+    return CompletableFuture.completedFuture(all);
+  }
+}
