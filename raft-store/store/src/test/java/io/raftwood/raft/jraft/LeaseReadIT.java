@@ -34,8 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a leader may answer from its own state, while its lease holds. */
 class LeaseReadIT {
-  /** The lease lasts nearly as long, so that it holds until the end of a test. */
-  private static final JRaftGroupSettings SETTINGS = JRaftGroupIT.settings(Duration.ofSeconds(5));
+  /**
+   * The lease lasts nearly as long, so that it holds until the end of a test. No entry stores the
+   * lag: a write would wait behind it while the leader is held.
+   */
+  private static final JRaftGroupSettings SETTINGS =
+      JRaftGroupIT.settings(Duration.ofSeconds(5), Optional.empty());
 
   @TempDir Path directory;
 
