@@ -1,6 +1,7 @@
 package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
@@ -111,7 +112,7 @@ final class ReadAttempts extends Attempts {
     return failure;
   }
 
-  /** A local read needs no leader: from here if there is a replica, else from any other host. */
+  /** A local read needs no leader: from the replica here if it serves, else from another host. */
   @Override
   Optional<CompletableFuture<Replicated<Bytes>>> fallback(String group) {
     boolean late = options.staleFallback() && System.nanoTime() - staleAtNanos >= 0;
@@ -122,14 +123,25 @@ final class ReadAttempts extends Attempts {
       return Optional.empty();
     }
     Optional<RaftGroup> here = router.replicas().find(group);
-    if (here.isPresent()) {
-      return Optional.of(askHere(here.get()));
+    if (here.isEmpty()) {
+      return Optional.of(askOthers(group, "no replica of " + group + " responds"));
     }
+    return Optional.of(
+        askHere(here.get())
+            .exceptionallyCompose(
+                failed ->
+                    Futures.cause(failed) instanceof GroupUnavailableException unavailable
+                        ? askOthers(group, unavailable.getMessage())
+                        : CompletableFuture.failedFuture(failed)));
+  }
+
+  /** Asks the other hosts in turn; {@code why} is the failure if there is none. */
+  private CompletableFuture<Replicated<Bytes>> askOthers(String group, String why) {
     CompletableFuture<Replicated<Bytes>> reply =
-        CompletableFuture.failedFuture(
-            new GroupUnavailableException("no replica of " + group + " responds"));
+        CompletableFuture.failedFuture(new GroupUnavailableException(why));
     List<NodeAddress> hosts =
         router.locator().hostsOf(group).stream()
+            .filter(host -> !host.equals(router.locator().self()))
             .flatMap(host -> router.locator().raftAddressOf(host).stream())
             .toList();
     for (int i = 0; i < hosts.size(); i++) {
@@ -142,7 +154,7 @@ final class ReadAttempts extends Attempts {
                       ? CompletableFuture.failedFuture(failed)
                       : send(group, host, share(left)));
     }
-    return Optional.of(reply);
+    return reply;
   }
 
   /** Splits the timeout among the hosts: the first may be the unresponsive one. */

@@ -115,6 +115,17 @@ class StaleReadTest {
         .isInstanceOfAny(GroupUnavailableException.class, NotLeaderException.class);
   }
 
+  @Test
+  void aReplicaHereThatDoesNotServeIsPassedOver() {
+    replica.onQuery =
+        level -> CompletableFuture.failedFuture(new GroupUnavailableException("not filled"));
+    network.replies("node1", localReply());
+    assertThat(read(ReadConsistency.LOCAL, false, PATIENCE).join())
+        .isEqualTo(new Replicated<>(FakeGroup.RESULT, 4, false));
+    assertThat(read(ReadConsistency.LEASE, true, PATIENCE).join())
+        .isEqualTo(new Replicated<>(FakeGroup.RESULT, 4, true));
+  }
+
   /** A leader that is frozen takes connections and never answers; it must not cost the fallback. */
   @Test
   void aLeaderThatTakesTheReadAndNeverAnswersDoesNotKeepTheFallbackWaiting() {

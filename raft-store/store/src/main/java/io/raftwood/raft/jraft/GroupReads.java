@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -38,6 +39,7 @@ final class GroupReads {
   private final ReplicaState state;
   private final ReplicaRole role;
   private final ReplicaNode node;
+  private final Filling filling;
   private final LeaderLease lease;
   private final ReadTime time;
   private final ReadIndexQueue readIndexes;
@@ -61,14 +63,15 @@ final class GroupReads {
       ReplicaSpec spec,
       ReplicaState state,
       ReplicaRole role,
-      ReplicaNode node,
+      JRaftNodeHandle handle,
       LeaderLease lease,
       ReadTime time,
       Function<ReadIndexQueue.Source, ReadIndexQueue> queue) {
     this.spec = spec;
     this.state = state;
     this.role = role;
-    this.node = node;
+    this.node = handle.node();
+    this.filling = handle.filling();
     this.lease = lease;
     this.time = time;
     queries = new ColdQueries(state.disk(), new QueryMemory(state.memory()));
@@ -76,10 +79,29 @@ final class GroupReads {
     node.tells(this::clockForFollowers);
   }
 
-  /** Reads the applied state, and labels the result with {@code consistency}. */
+  /**
+   * Reads the applied state, and labels the result with {@code consistency}. A replica that has not
+   * been filled shows only the cluster map and the users, which nodes need to find a leader.
+   */
   CompletableFuture<QueryResult> local(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
+    if (!filling.isDone() && role.leaderTerm() < 0 && query.family() != Family.CLUSTER.id()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException(spec.group() + ": this replica has not been filled yet"));
+    }
     return reply(query, consistency, QueryClock.APPLIED_ONLY, deadline, executor);
+  }
+
+  /** Finds out whether a replica that began empty has caught up. Called now and then. */
+  void fill() {
+    if (filling.isDone()) {
+      return;
+    }
+    if (role.leaderTerm() >= 0) {
+      filling.end();
+    } else if (node.knownLeader().filter(peer -> !peer.isEmpty()).isPresent()) {
+      filling.ask(() -> readIndex(Deadline.after(RENEWAL_TIME)));
+    }
   }
 
   /** Reads under the lease of {@code term} if it holds, else like {@link #linearizable}. */
@@ -234,6 +256,7 @@ final class GroupReads {
                   new GroupUnavailableException(spec.group() + ": " + status.getErrorMsg()));
               return;
             }
+            filling.end();
             readIndexTimes.add(System.nanoTime() - startNanos);
             if (term >= 0 && role.leaderTerm() == term) {
               lease.granted(term, startNanos);
@@ -262,6 +285,7 @@ final class GroupReads {
         .filter(peer -> !peer.isEmpty())
         .ifPresent(peer -> readIndexes.follow(peer.toString()));
     readIndexes.tick();
+    fill();
     queries.tick();
     time.tick();
   }

@@ -125,12 +125,13 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             spec,
             state,
             role,
-            node(),
+            handle,
             lease,
             new ReadTime(group, clock, proposals, lostAfter),
             source ->
                 new ReadIndexQueue(
                     group, System::nanoTime, lostAfter.toNanos(), source, returning));
+    role.onApplied(reads::fill);
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());

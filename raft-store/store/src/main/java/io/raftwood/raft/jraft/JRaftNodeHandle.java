@@ -33,6 +33,7 @@ final class JRaftNodeHandle {
   private final SnapshotTaker snapshotTaker;
   private final IncomingSnapshot incoming;
   private final Optional<ReplicaHistory> history;
+  private final Filling filling;
   private volatile long snapshotIndex;
 
   /** What has to be connected before the first entry is written or applied. */
@@ -49,6 +50,7 @@ final class JRaftNodeHandle {
     snapshotIndex = spec.directory().lastSnapshotIndex();
     boolean hasPast = spec.directory().exists();
     createDirectory(spec);
+    filling = new Filling(spec.directory(), state.applied().index(), runtime.background());
     PeerId self = Peers.toJRaft(spec.self());
     String groupId = groupId(spec);
     guard = runtime.guard();
@@ -131,6 +133,10 @@ final class JRaftNodeHandle {
 
   ReplicaNode node() {
     return node;
+  }
+
+  Filling filling() {
+    return filling;
   }
 
   long firstLogIndex() {

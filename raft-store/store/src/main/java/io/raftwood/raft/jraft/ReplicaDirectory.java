@@ -43,6 +43,7 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
   private static final String SNAPSHOT_META = "__raft_snapshot_meta";
   private static final String RETIRING = "retiring";
   private static final String TRIMMING = "trimming";
+  private static final String UNFILLED = "unfilled";
   private static final String RETIRED = "retired";
 
   public ReplicaDirectory(Path path) {
@@ -77,6 +78,15 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
 
   void setTrimming(boolean trimming) {
     set(path.resolve(TRIMMING), trimming);
+  }
+
+  /** See {@link Filling}. */
+  boolean isUnfilled() {
+    return Files.exists(path.resolve(UNFILLED));
+  }
+
+  void setUnfilled(boolean unfilled) {
+    set(path.resolve(UNFILLED), unfilled);
   }
 
   private static void set(Path file, boolean present) {
@@ -165,6 +175,7 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
       DurableFiles.deleteTree(snapshot());
       deleteHistory("the replica has left this node");
       setTrimming(false);
+      setUnfilled(false);
       for (Mark mark : Mark.values()) {
         set(mark, false);
       }

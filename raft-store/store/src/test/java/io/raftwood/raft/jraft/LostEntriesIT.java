@@ -64,7 +64,7 @@ class LostEntriesIT {
           InProcessCluster.PATIENCE,
           cluster::describe,
           () -> applied(cluster, 3) >= applied(cluster, left));
-      assertThat(get(cluster, 3, "k19", ReadConsistency.LOCAL)).isEqualTo("v19");
+      assertThat(get(cluster, 3, "k19", ReadConsistency.LINEARIZABLE)).isEqualTo("v19");
       assertThat(cluster.faults).isEmpty();
     }
   }
