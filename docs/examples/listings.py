@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Listings and figures, with requests: every node is asked for what it holds."""
 import os
-import time
 
 import requests
 
@@ -15,10 +14,6 @@ colours = ["red", "green", "blue"]
 for colour in colours:
     http.get(f"{n1}/hdel?{table}&key={colour}")
     http.post(f"{n1}/hset?{table}&key={colour}", data=f"the colour {colour}".encode())
-
-# A node is asked for its own replicas, which may be a moment behind.
-while '"count":3' not in http.get(f"{n2}/stat?peer=1&{table}").text:
-    time.sleep(0.1)
 
 print("nodes:", http.get(f"{n1}/peer_count").text)
 # Peer 1 is the second node, whichever is asked: keys and values are base64.

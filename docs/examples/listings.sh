@@ -10,9 +10,6 @@ for colour in $colours; do
   curl -sS -o /dev/null --data-binary "the colour $colour" "$n1/hset?tb=$table&key=$colour"
 done
 
-# A node is asked for its own replicas, which may be a moment behind.
-until curl -sS "$n2/stat?peer=1&tb=$table" | grep -q '"count":3'; do sleep 0.1; done
-
 echo "nodes: $(curl -sS "$n1/peer_count")"
 # Peer 1 is the second node, whichever is asked: keys and values are base64.
 curl -sS -w ' [%{http_code}, %header{keys} of them]\n' "$n2/hkeys?peer=1&tb=$table&offset=0&size=10&noval=false"

@@ -104,6 +104,21 @@ public record RequestOptions(
         batched);
   }
 
+  /** These options with another consistency, and without a fallback. */
+  public RequestOptions reading(ReadConsistency level) {
+    return new RequestOptions(
+        level,
+        false,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        plannedAt,
+        origins,
+        flushes,
+        batched);
+  }
+
   /** These options with another idempotency key. */
   public RequestOptions withKey(Optional<Bytes> key) {
     return new RequestOptions(

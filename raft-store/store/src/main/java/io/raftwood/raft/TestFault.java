@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 public enum TestFault {
   /** Every replica serves every read from its applied state, however stale. */
   STALE_READS,
+  /** Listings and statistics read a node's replicas without waiting for them to catch up. */
+  STALE_LISTINGS,
   /** The reads of a pipeline go to their groups independently, each with a random delay. */
   READS_UNORDERED,
   /** A command that is repeated under its idempotency key is applied again. */

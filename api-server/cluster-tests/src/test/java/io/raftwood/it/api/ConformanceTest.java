@@ -32,8 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ConformanceTest {
   private static final int STOPPED = 2;
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
-  private static final long PAUSE_NANOS = 10_000_000;
 
   @TempDir Path directory;
 
@@ -96,14 +94,7 @@ class ConformanceTest {
       assertThat(reply.status()).as("%s", seed).isEqualTo(200);
     }
     ConformanceCase.Request asked = one.request();
-    HttpReply reply = client.request(asked.method(), asked.target(), asked.bytes());
-    // A node is asked for its own replica, which may be a moment behind.
-    long end = System.nanoTime() + CATCH_UP.toNanos();
-    while (one.mayLag() && reply.status() == 404 && System.nanoTime() < end) {
-      Await.pause(PAUSE_NANOS);
-      reply = client.request(asked.method(), asked.target(), asked.bytes());
-    }
-    return ConformanceCase.code(reply);
+    return ConformanceCase.code(client.request(asked.method(), asked.target(), asked.bytes()));
   }
 
   /** Waits until the others have noticed that a node is gone, in all families. */

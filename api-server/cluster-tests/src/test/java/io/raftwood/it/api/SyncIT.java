@@ -120,6 +120,9 @@ class SyncIT {
       assertThat(read.status()).isEqualTo(200);
       assertThat(read.text()).isEqualTo("v");
       assertThat(read.header("Stale")).contains("true");
+      HttpReply counted = ask(cluster, left, "GET", "/stat?peer=" + left);
+      assertThat(counted.status()).isEqualTo(200);
+      assertThat(counted.header("Stale")).contains("true");
       HttpReply compared = ask(cluster, left, "GET", "/get2?key=k0");
       assertThat(compared.status()).isEqualTo(404);
       assertThat(compared.header("Error")).contains("no-quorum");

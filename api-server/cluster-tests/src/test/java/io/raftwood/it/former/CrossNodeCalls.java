@@ -106,12 +106,12 @@ final class CrossNodeCalls {
     }
   }
 
-  /** {@code admin top} exits with 3 unless the node has understood the samples of all others. */
+  /** {@code admin top} and {@code kv stat} fail unless the node has understood all others. */
   private void askEachNode() {
     for (int node = 0; node < cluster.size(); node++) {
       String endpoint = "127.0.0.1:" + cluster.node(node).httpPort();
       CommandsHere commands = new CommandsHere(Map.of("RAFTWOOD_ENDPOINTS", endpoint));
-      for (String command : List.of("admin top --seconds 1", "backup status")) {
+      for (String command : List.of("admin top --seconds 1", "backup status", "kv stat")) {
         Await.until(
             command + " at " + endpoint, LIMIT, () -> commands.run(command).exitCode() == 0);
       }

@@ -77,7 +77,7 @@ public final class ConfigTranslation {
             timeouts.stall(),
             timeouts.write(),
             timeouts.linger()),
-        new HustdbDialect(config.hustdb().strict(), config.hustdb().decodeVal(), true),
+        new HustdbDialect(config.hustdb().strict(), config.hustdb().decodeVal()),
         new TreeSettings(
             config.dt().autocreate(), new Fanout(config.dt().leafMax(), config.dt().innerMax())),
         new AccessSettings(

@@ -68,6 +68,14 @@ class BatchEndpointTest {
   }
 
   @Test
+  void aReadNeverFallsBackToAStaleReplica() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      responses(server, "{\"call\":\"get\",\"key\":\"none\"}");
+      assertThat(server.store.lastOptions().staleFallback()).isFalse();
+    }
+  }
+
+  @Test
   void aLineFailsAloneAndAsTheCallAloneWould() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       assertThat(

@@ -171,7 +171,7 @@ class ConsoleInBrowserIT {
     browser.run(
         "{ const real = window.fetch; window.fetch = async (path, options) => {"
             + "const answer = await real(path, options);"
-            + "if (path === '/get?key=late') {"
+            + "if (path.startsWith('/get?key=late')) {"
             + "await new Promise(go => window.go = go);"
             + "setTimeout(() => window.shown = true, 500); }"
             + "return answer; }; }");

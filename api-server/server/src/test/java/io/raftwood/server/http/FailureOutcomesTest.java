@@ -213,7 +213,7 @@ class FailureOutcomesTest {
 
   @Test
   void decodedValIsAnOption() throws IOException {
-    HustdbDialect decoding = new HustdbDialect(false, true, true);
+    HustdbDialect decoding = new HustdbDialect(false, true);
     try (TestServer server = new TestServer(TestServer.settings().with(decoding));
         RawClient client = server.connect()) {
       client.ask("GET", "/put?key=k&val=a%20b%00+");

@@ -39,6 +39,31 @@ class PeerEndpointsTest {
   }
 
   @Test
+  void aReplicaHasCaughtUpUnlessLocalIsAskedForOrNoLeaderResponds() throws IOException {
+    ask("/hset?tb=h&key=k1&val=field");
+    server.ask("POST", "/sadd?tb=s", bytes("k1"));
+    for (String read :
+        List.of(
+            "/keys?peer=0&file=0" + ALL,
+            "/hkeys?peer=0&tb=h" + ALL,
+            "/smembers?peer=0&tb=s" + ALL,
+            "/stat?peer=0",
+            "/stat?peer=0&tb=h",
+            "/stat_all?peer=0")) {
+      server.store.recover();
+      assertThat(ask(read).header("Stale")).as(read).isEmpty();
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
+      server.store.respondStale();
+      assertThat(ask(read).header("Stale")).as(read).isEqualTo("true");
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LOCAL);
+      assertThat(ask(read + "&consistency=lease").header("Stale")).as(read).isEmpty();
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
+      assertThat(ask(read + "&consistency=local").header("Stale")).as(read).isEmpty();
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LOCAL);
+    }
+  }
+
+  @Test
   void keysListsAllKindsOfAFile() throws IOException {
     ask("/put?key=k1&val=hello");
     ask("/hset?tb=h&key=k1&val=field");
@@ -209,6 +234,8 @@ class PeerEndpointsTest {
       assertThat(ask("/" + target + "peer=0").status()).as(target).isEqualTo(200);
       refused("/" + target + "peer=1", 404, "node-unavailable");
     }
+    // Whether a node responds does not depend on a leader.
+    ask("/file_count?peer=0");
     assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LOCAL);
   }
 
@@ -229,7 +256,7 @@ class PeerEndpointsTest {
     ask("/keys?peer=0&file=3" + ALL);
     ask("/stat_all?peer=0");
     ask("/scan");
-    assertThat(server.groups.threads).hasSize(4).containsOnly("http-listing");
+    assertThat(server.groups.threads).hasSize(7).containsOnly("http-listing");
   }
 
   @Test

@@ -179,9 +179,9 @@ class RangeEndpointTest {
     ask("/range?consistency=linearizable");
     assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
     ask("/range");
-    assertThat(server.store.lastOptions().staleFallback()).isTrue();
-    server.store.respondStale();
-    assertThat(ask("/range").header("Stale")).isEqualTo("true");
+    assertThat(server.store.lastOptions().staleFallback()).isFalse();
+    ask("/range?count=true");
+    assertThat(server.store.lastOptions().staleFallback()).isFalse();
     server.store.failWith(new GroupUnavailableException("no leader"));
     refused("/range", 503, "no-quorum");
     server.store.failWith(new LevelTooLowException("needs more"));

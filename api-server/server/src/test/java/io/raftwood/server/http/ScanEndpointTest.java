@@ -162,9 +162,7 @@ class ScanEndpointTest {
     assertThat(server.store.lastOptions().staleFallback()).isFalse();
     ask("/scan");
     assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LEASE);
-    assertThat(server.store.lastOptions().staleFallback()).isTrue();
-    server.store.respondStale();
-    assertThat(ask("/scan").header("Stale")).isEqualTo("true");
+    assertThat(server.store.lastOptions().staleFallback()).isFalse();
   }
 
   @Test

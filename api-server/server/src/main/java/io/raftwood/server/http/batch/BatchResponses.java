@@ -15,8 +15,6 @@ import java.util.List;
  * thread.
  */
 final class BatchResponses {
-  private static final Bytes TRUE = Bytes.utf8("true");
-
   private final OutcomeTable table;
   private final HttpMetrics metrics;
   private final ResponseFields fields;
@@ -54,9 +52,6 @@ final class BatchResponses {
     copies(row, reply);
     if (reply.freshness().appliedIndex() >= 0) {
       fields.number("raft-applied", reply.freshness().appliedIndex());
-    }
-    if (reply.freshness().stale()) {
-      fields.json("stale", TRUE);
     }
     body(row, reply);
     fields.end();

@@ -134,17 +134,31 @@ public final class RequestParameters {
     return raw(query, "consistency").map(RequestParameters::consistencyOf);
   }
 
-  /** The options of a plain read: as {@code consistency} says, else by lease, stale if need be. */
+  /** The options of one of hustdb's own reads that continues on the call's executor. */
   public RequestOptions readOptions(ApiExchange call) {
-    return readOptions(call, consistency(call.query()), dialect.staleFallback(), call.executor());
+    return readOptions(call, call.executor());
   }
 
-  /** The options of a read with consistency {@code asked} that continues on {@code executor}. */
+  /**
+   * The options of one of hustdb's own reads: as {@code consistency} says, else by lease, and stale
+   * if no leader responds, as its clients expect. They send no batches, which never fall back.
+   */
+  public RequestOptions readOptions(ApiExchange call, Executor executor) {
+    Optional<ReadConsistency> asked = consistency(call.query());
+    return readOptions(call, asked, asked.isEmpty() && call.bundle().isEmpty(), executor);
+  }
+
+  /** The options of any other read: with the consistency {@code asked}, else by lease. */
   public static RequestOptions readOptions(
+      ApiExchange call, Optional<ReadConsistency> asked, Executor executor) {
+    return readOptions(call, asked, false, executor);
+  }
+
+  private static RequestOptions readOptions(
       ApiExchange call, Optional<ReadConsistency> asked, boolean staleFallback, Executor executor) {
     return new RequestOptions(
         asked.orElse(ReadConsistency.LEASE),
-        asked.isEmpty() && staleFallback,
+        staleFallback,
         call.deadline(),
         Optional.empty(),
         executor,

@@ -112,16 +112,14 @@ public final class PeerHandler {
         reads,
         () ->
             PeerStats.totals(groups, node, options)
-                .thenCompose(
-                    totals ->
-                        PeerStats.tables(groups, node, options)
-                            .thenApply(tables -> allFigures(totals, tables))));
+                .thenCombine(PeerStats.tables(groups, node, options), this::allFigures));
   }
 
   /** The count is constant, but the request must fail if the node is unreachable. */
   private void fileCount(ApiExchange call) {
     String node = node(call);
-    RequestOptions options = options(call);
+    RequestOptions options =
+        RequestParameters.readOptions(call, Optional.of(ReadConsistency.LOCAL), reads.executor());
     call.respondFrom(
         reads,
         () ->
@@ -141,8 +139,7 @@ public final class PeerHandler {
   }
 
   private RequestOptions options(ApiExchange call) {
-    return new RequestOptions(
-        ReadConsistency.LOCAL, false, call.deadline(), Optional.empty(), reads.executor());
+    return parameters.readOptions(call, reads.executor());
   }
 
   private void respond(
@@ -155,7 +152,7 @@ public final class PeerHandler {
 
   /** Adds the replica's applied index, except in strict mode: the original has no such header. */
   private Reply fresh(Reply reply, Replicated<?> found) {
-    return strict ? reply : reply.read(found.appliedIndex(), found.stale());
+    return reply.read(strict ? -1 : found.appliedIndex(), found.stale());
   }
 
   private static Reply page(KvResult result, boolean allKinds) {
@@ -179,7 +176,8 @@ public final class PeerHandler {
       return refusal(tables.value());
     }
     List<KvResult.TableStats> all = ((KvResult.Tables) tables.value()).tables();
-    return fresh(text(StatsJson.of((KvResult.Totals) totals.value(), all)), tables);
+    Reply reply = text(StatsJson.of((KvResult.Totals) totals.value(), all));
+    return fresh(reply, totals.stale() ? totals : tables);
   }
 
   private static Reply refusal(KvResult result) {

@@ -90,8 +90,7 @@ public final class RangeHandler {
   }
 
   private RequestOptions options(ApiExchange call, RawQuery query, Executor executor) {
-    return RequestParameters.readOptions(
-        call, parameters.consistency(query), settings.dialect().staleFallback(), executor);
+    return RequestParameters.readOptions(call, parameters.consistency(query), executor);
   }
 
   private CompletableFuture<Reply> page(

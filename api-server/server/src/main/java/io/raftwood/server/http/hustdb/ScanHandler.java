@@ -33,14 +33,12 @@ public final class ScanHandler {
   private final KvGroups groups;
   private final LongReads reads;
   private final RequestParameters parameters = new RequestParameters(HustdbDialect.DEFAULT);
-  private final boolean staleFallback;
   private final int keyBytesMax;
 
   /** Scans {@code groups}. */
   public ScanHandler(KvGroups groups, LongReads reads, HttpSettings settings) {
     this.groups = groups;
     this.reads = reads;
-    this.staleFallback = settings.dialect().staleFallback();
     this.keyBytesMax = settings.limits().keyBytesMax();
   }
 
@@ -51,8 +49,7 @@ public final class ScanHandler {
   private void scan(ApiExchange call) {
     ClusterScan.Request request = request(call);
     RequestOptions options =
-        RequestParameters.readOptions(
-            call, parameters.consistency(call.query()), staleFallback, reads.executor());
+        RequestParameters.readOptions(call, parameters.consistency(call.query()), reads.executor());
     call.respondFrom(
         reads,
         () ->

@@ -183,7 +183,7 @@ public final class RedisKeysHandler {
   }
 
   private RequestOptions options(ApiExchange call) {
-    return RequestParameters.readOptions(call, Optional.empty(), false, reads.executor());
+    return RequestParameters.readOptions(call, Optional.empty(), reads.executor());
   }
 
   private static Bytes bytes(RedisReply bulk) {

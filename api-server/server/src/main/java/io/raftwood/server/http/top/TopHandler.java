@@ -110,7 +110,7 @@ public final class TopHandler {
             PARAMETERS.decoded(query, "prefix", Subject.NAME_BYTES_MAX).orElse(Bytes.EMPTY),
             PARAMETERS.decoded(query, "separator", SEPARATOR_BYTES_MAX).orElse(Bytes.utf8(":")));
     RequestOptions options =
-        RequestParameters.readOptions(call, Optional.empty(), false, reads.executor());
+        RequestParameters.readOptions(call, Optional.empty(), reads.executor());
     call.respondFrom(reads, () -> scans.advance(job, options, TopHandler::progress));
   }
 

@@ -22,7 +22,6 @@ export const NAMES_CHANGED = 'names-changed';
  * @property {string | undefined} value undefined: it is hidden
  * @property {string} version `0`: there is none yet
  * @property {string} ttl seconds left; empty: it never expires
- * @property {boolean} [stale]
  */
 
 /** @typedef {Record<string, string | boolean | undefined>} Options further parameters of a write */
@@ -80,12 +79,11 @@ function path({ tb }, key, field) {
  */
 async function load(name, signal) {
   const read = session.hidden ? path(name, 'exist', 'hexist') : path(name, 'get', 'hget');
-  const answer = await ask({ path: read, query: { ...name }, signal });
+  const answer = await ask({ path: read, query: { ...name, consistency: 'lease' }, signal });
   return {
     value: session.hidden ? undefined : ofArray(new Uint8Array(await answer.arrayBuffer())),
     version: answer.headers.get('Version') ?? '0',
     ttl: answer.headers.get('Ttl') ?? '',
-    stale: answer.headers.has('Stale'),
   };
 }
 
@@ -108,7 +106,6 @@ function view(root, name, found, signal, news) {
     version === '0' ? 'new' : `version ${version}`,
     value !== undefined && size(value.length),
     expires(ttl ? Number(ttl) : undefined),
-    found.stale && 'possibly stale: no leader is available',
   ];
   const parts = [heading(name), el('p', { class: 'quiet' }, facts.filter(Boolean).join(', '))];
   if (value === undefined) {
@@ -148,7 +145,7 @@ function view(root, name, found, signal, news) {
   // A record that was made anew can have the same version. If it cannot be read, the change says why.
   const requireUnchanged = async () => {
     const now = await load(name, signal).catch(() => found);
-    if (now.value !== undefined && !now.stale && now.value !== value) {
+    if (now.value !== undefined && now.value !== value) {
       throw new Refusal(409, 'version-conflict', true);
     }
   };

@@ -34,7 +34,8 @@ async function list(root, signal) {
   const found = new Map();
   const peers = await hosts(signal);
   for (const peer of peers) {
-    for (const { table, type } of await json({ path: '/stat_all', query: { peer }, signal })) {
+    const query = { peer, consistency: 'lease' };
+    for (const { table, type } of await json({ path: '/stat_all', query, signal })) {
       if (table) {
         found.set(table, type);
       }
@@ -163,7 +164,7 @@ async function names(pages, detail, of, prefix, cursor, signal) {
  * @param {number} offset
  */
 function ranked(tb, offset) {
-  return { path: '/zrangebyrank', query: { tb, offset, size: PAGE, noval: false } };
+  return { path: '/zrangebyrank', query: { tb, offset, size: PAGE, noval: false, consistency: 'lease' } };
 }
 
 /**
