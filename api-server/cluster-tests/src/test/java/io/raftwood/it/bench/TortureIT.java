@@ -155,6 +155,15 @@ class TortureIT {
         .contains("FAILED counter: retries get the same response");
   }
 
+  /** Negative control: without it a green run says nothing about listings at a replica. */
+  @Test
+  @Tag("release")
+  void staleListingsAreNoticed() throws Exception {
+    String options = "--workload set --fault none --duration 8";
+    assertThat(defective("stale-listings", options.split(" ")).text())
+        .contains("FAILED set: listings show acknowledged writes");
+  }
+
   /** Negative control: without it a green run says nothing about writes that a node resends. */
   @Test
   @Tag("release")

@@ -7,6 +7,7 @@ import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.history.Action;
 import io.raftwood.bench.history.HistoryRecorder;
 import io.raftwood.bench.torture.check.CheckResult;
+import io.raftwood.bench.torture.check.Findings;
 import io.raftwood.bench.torture.check.MembersCheck;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The set workload. Each member of one set is added once, and every node must list all of them by
  * {@code smembers} at the end. All clients add, remove and test the few members of a second set,
- * which must be linearizable.
+ * which must be linearizable. Meanwhile each checks {@link PeerListings}.
  */
 public final class SetWorkload implements Workload {
   private static final int CONTESTED = 5;
@@ -37,6 +38,7 @@ public final class SetWorkload implements Workload {
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
   private final List<CheckResult> listings = new ArrayList<>();
+  private final Findings fresh = new Findings("set: listings show acknowledged writes", "listings");
 
   @Override
   public String name() {
@@ -67,6 +69,7 @@ public final class SetWorkload implements Workload {
   @Override
   public List<CheckResult> check() {
     List<CheckResult> results = new ArrayList<>(listings);
+    results.add(fresh.result());
     results.add(Linearizability.check("set: linearizable", recorder));
     return results;
   }
@@ -76,23 +79,29 @@ public final class SetWorkload implements Workload {
     recorder.writeTo(directory.resolve("set.jsonl"));
     Files.write(directory.resolve("set-acknowledged.txt"), acknowledged);
     Files.write(directory.resolve("set-unknown.txt"), unknown);
+    Files.write(directory.resolve("set-listings.txt"), fresh.violations());
   }
 
   private final class SetClient implements Client {
     private final WorkloadClient session;
     private final int number;
     private final RecordOperations calls;
+    private final PeerListings listed;
     private int added;
 
     SetClient(WorkloadClient session, int number) {
       this.session = session;
       this.number = number;
       this.calls = new RecordOperations(recorder, number);
+      this.listed = new PeerListings(session, fresh, number, number % 2 == 0);
     }
 
     @Override
     public boolean step() {
       int choice = session.random().nextInt(100);
+      if (choice < 10) {
+        return listed.step();
+      }
       if (choice < 50) {
         return addOnce();
       }
@@ -141,7 +150,7 @@ public final class SetWorkload implements Workload {
           Optional.of(VALUE));
     }
 
-    /** Replicas may lag behind a little, so they have some time to show everything. */
+    /** Replicas may still be moving, so they have some time to show everything. */
     CheckResult listing(int nodes) throws IOException {
       int replicas = Math.min(REPLICAS_MAX, nodes);
       String name = "set: members on " + replicas + " of " + nodes + " nodes";
