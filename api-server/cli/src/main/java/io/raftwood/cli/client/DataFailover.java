@@ -25,7 +25,7 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
 
   @Override
   public boolean isDefinite(ApiResponse reply, boolean mayBeDone) {
-    return !PASSING.contains(reply.error()) && !(mayBeDone && reply.error().equals(DISK_FULL));
+    return !PASSING.contains(reason(reply)) && !(mayBeDone && reply.error().equals(DISK_FULL));
   }
 
   @Override
@@ -37,9 +37,10 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
     }
   }
 
+  /** A stale read is no answer: it may deny a record that exists. */
   @Override
   public String reason(ApiResponse reply) {
-    return reply.error();
+    return reply.stale() ? "no-quorum" : reply.error();
   }
 
   @Override

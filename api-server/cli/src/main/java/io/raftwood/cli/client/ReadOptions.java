@@ -8,9 +8,8 @@ public class ReadOptions extends RequestFlags {
   @Option(
       names = "--consistency",
       description =
-          "Read consistency: ${COMPLETION-CANDIDATES}. The default is linearizable for trees. For"
-              + " records it is lease; if no leader responds in time, a stale read from any"
-              + " replica, with a warning.")
+          "Read consistency: ${COMPLETION-CANDIDATES}. The default is linearizable for trees, and"
+              + " lease for records. Only local works without a leader.")
   private Optional<Consistency> consistency = Optional.empty();
 
   @Override
@@ -18,9 +17,9 @@ public class ReadOptions extends RequestFlags {
     return withConsistency(super.request(path, target));
   }
 
-  /** Adds the consistency, if one was chosen, to the query. */
+  /** Adds the consistency to a read of records, which without one may fall back to a replica. */
   public ApiRequest withConsistency(ApiRequest request) {
-    return consistency.map(level -> request.with("consistency", level.name())).orElse(request);
+    return request.with("consistency", consistency.orElse(Consistency.lease).name());
   }
 
   /** A read that has the consistency in its body, as the DT API takes its parameters. */

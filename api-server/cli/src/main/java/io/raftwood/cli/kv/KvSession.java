@@ -32,7 +32,7 @@ final class KvSession {
     return new RecordRequest(call, record.parameters().apply(request), record.cells());
   }
 
-  /** Returns the successful response, and warns once about stale reads. */
+  /** Returns the successful response. */
   ApiResponse send(ApiRequest request) {
     return call.send(request);
   }

@@ -111,9 +111,6 @@ record RecordRequest(CommandSession session, ApiRequest request, List<Cell> name
   private List<Cell> row(ApiResponse reply, Cell... cells) {
     List<Cell> row = row(cells);
     reply.ttl().ifPresent(seconds -> row.add(Cell.of("ttl", seconds)));
-    if (reply.stale()) {
-      row.add(Cell.of("stale", true));
-    }
     return row;
   }
 

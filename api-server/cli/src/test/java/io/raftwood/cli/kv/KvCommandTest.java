@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -295,10 +296,18 @@ class KvCommandTest {
     assertThat(node.lastConsistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
     done("exist k --consistency local");
     assertThat(node.lastConsistency()).isEqualTo(ReadConsistency.LOCAL);
+  }
+
+  @Test
+  void aStaleReadIsNoAnswerUnlessLocalIsAskedFor() {
     node.respondStale();
-    CliRun stale = done("get k -o json");
-    assertThat(JSON.parseObject(stale.out()).getBoolean("stale")).isTrue();
-    assertThat(stale.err()).contains("warning").contains("raftwood admin status");
+    for (String read : List.of("exist lock", "keys", "stat")) {
+      CliRun stale = kv(read + " --timeout 1");
+      assertThat(stale.exitCode()).as(read).isEqualTo(ExitCode.UNAVAILABLE);
+      assertThat(stale.out()).as(read).isEmpty();
+      assertThat(stale.err()).as(read).contains("no-quorum");
+    }
+    assertThat(kv("exist lock --consistency local").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 
   @Test

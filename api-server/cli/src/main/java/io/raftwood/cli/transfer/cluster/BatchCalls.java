@@ -45,7 +45,7 @@ record BatchCalls(CommandSession session) {
       List<JSONObject> results = send(body.toString());
       Map<T, JSONObject> answers = new LinkedHashMap<>();
       for (int i = 0; i < asked.size(); i++) {
-        String error = results.get(i).getString("error");
+        String error = errorOf(results.get(i));
         if (error == null || ANSWERS.contains(error)) {
           answers.put(asked.get(i), results.get(i));
         } else {
@@ -71,8 +71,13 @@ record BatchCalls(CommandSession session) {
         .toList();
   }
 
+  /** A node of release 1.3 serves a read of a batch from a stale replica if it has no leader. */
+  private static String errorOf(JSONObject result) {
+    return result.getBooleanValue("stale") ? "no-quorum" : result.getString("error");
+  }
+
   private static CommandFailedException failure(JSONObject result) {
-    String error = result.getString("error");
+    String error = errorOf(result);
     return new CommandFailedException(
         error.equals("outcome-unknown") ? ExitCode.UNKNOWN : ExitCode.FAILED,
         result.getIntValue("status") == 403
