@@ -19,9 +19,9 @@ record Deletion(KvSession session) {
     for (int at = 0; at < keys.size(); at++) {
       Bytes key = keys.get(at);
       try {
-        session.request("/del", RecordRef.key(key)).printVersion();
-      } catch (CommandFailedException failure) {
-        CommandFailedException e = new RedisRemarks(session).explained(failure, key);
+        new RedisRemarks(session)
+            .explaining(key, session.request("/del", RecordRef.key(key))::printVersion);
+      } catch (CommandFailedException e) {
         if (keys.size() == 1) {
           throw e;
         }

@@ -11,6 +11,7 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,13 +87,7 @@ public final class KvCli extends RecordCommands {
         "Exit code 7 if there is no such key."
       })
   int get(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    Bytes name = options.bytes(KEY, key);
-    KvSession session = session(options);
-    try {
-      return session.request("/get", RecordRef.key(name)).printValue();
-    } catch (CommandFailedException e) {
-      throw new RedisRemarks(session).explained(e, name);
-    }
+    return send(options, "/get", key, RecordRequest::printValue);
   }
 
   @Command(
@@ -104,7 +99,7 @@ public final class KvCli extends RecordCommands {
       },
       footer = {"", "Exit codes: 7 if there is no such key, 8 if the copies differ."})
   int get2(@Mixin RequestFlags options, @Parameters(paramLabel = KEY) String key) {
-    return request(options, "/get2", key).printComparison(true);
+    return send(options, "/get2", key, request -> request.printComparison(true));
   }
 
   @Command(
@@ -124,10 +119,15 @@ public final class KvCli extends RecordCommands {
       @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
           Optional<String> value,
       @Mixin ValueOptions source) {
-    RecordRequest request = request(options, "/put", key);
-    Bytes body = read(options, source, value);
-    return (body.isEmpty() ? request.with("allow-empty", true) : request.withBody(body))
-        .printVersion();
+    return send(
+        options,
+        "/put",
+        key,
+        request -> {
+          Bytes body = read(options, source, value);
+          return (body.isEmpty() ? request.with("allow-empty", true) : request.withBody(body))
+              .printVersion();
+        });
   }
 
   @Command(
@@ -202,9 +202,11 @@ public final class KvCli extends RecordCommands {
   int exist(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
     Bytes name = options.bytes(KEY, key);
     KvSession session = session(options);
-    int exitCode = session.request("/exist", RecordRef.key(name)).printExistence();
+    RedisRemarks remarks = new RedisRemarks(session);
+    int exitCode =
+        remarks.explaining(name, session.request("/exist", RecordRef.key(name))::printExistence);
     if (exitCode == ExitCode.NOT_FOUND) {
-      new RedisRemarks(session).whatIs(name).ifPresent(text -> session.warn("raftwood: " + text));
+      remarks.whatIs(name).ifPresent(text -> session.warn("raftwood: " + text));
     }
     return exitCode;
   }
@@ -284,7 +286,11 @@ public final class KvCli extends RecordCommands {
     return new Statistics(session(options)).print(table.map(TableName::checked), tables);
   }
 
-  private RecordRequest request(RequestFlags options, String path, String key) {
-    return session(options).request(path, RecordRef.key(options.bytes(KEY, key)));
+  private int send(
+      RequestFlags options, String path, String key, ToIntFunction<RecordRequest> print) {
+    Bytes name = options.bytes(KEY, key);
+    KvSession session = session(options);
+    RecordRequest request = session.request(path, RecordRef.key(name));
+    return new RedisRemarks(session).explaining(name, () -> print.applyAsInt(request));
   }
 }

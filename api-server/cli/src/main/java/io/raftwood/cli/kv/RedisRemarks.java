@@ -6,6 +6,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.Plural;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -14,27 +15,37 @@ import java.util.function.Supplier;
  * cannot tell, for example because the user may not read.
  */
 record RedisRemarks(KvSession session) {
-  /** Improves the message of a not-found {@code failure} if {@code key} is a Redis object. */
-  CommandFailedException explained(CommandFailedException failure, Bytes key) {
-    return failure.token().equals("not-found")
-        ? whatIs(key)
-            .map(text -> new CommandFailedException(failure.exitCode(), failure.token(), text))
-            .orElse(failure)
-        : failure;
+  /**
+   * Runs {@code request}, and improves the message of its failure if {@code key} is a Redis object.
+   * Below feature level 10, a node calls such a key not found.
+   */
+  int explaining(Bytes key, IntSupplier request) {
+    try {
+      return request.getAsInt();
+    } catch (CommandFailedException failure) {
+      Optional<String> better =
+          switch (failure.token()) {
+            case "not-found" -> whatIs(key);
+            case "wrong-kind" -> whatIs(key).or(() -> Optional.of(advice(key, "object")));
+            default -> Optional.empty();
+          };
+      throw better
+          .map(text -> new CommandFailedException(failure.exitCode(), failure.token(), text))
+          .orElse(failure);
+    }
   }
 
   /** A hint with the type of {@code key}, if it is a Redis object. */
   Optional<String> whatIs(Bytes key) {
     return quietly(() -> keys().describe(key))
         .filter(found -> !found.type().equals("string"))
-        .map(
-            found ->
-                ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it,"
-                        + " and 'raftwood kv redis del %3$s' deletes it")
-                    .formatted(
-                        Target.quoted(key),
-                        found.type().replace("zset", "sorted set"),
-                        Target.argument(key)));
+        .map(found -> advice(key, found.type().replace("zset", "sorted set")));
+  }
+
+  private static String advice(Bytes key, String type) {
+    return ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it,"
+            + " and 'raftwood kv redis del %3$s' deletes it")
+        .formatted(Target.quoted(key), type, Target.argument(key));
   }
 
   /** Warns that a listing may have skipped objects. Scans only one step, to bound the cost. */

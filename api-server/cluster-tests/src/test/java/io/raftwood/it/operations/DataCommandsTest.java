@@ -77,9 +77,9 @@ class DataCommandsTest {
   void aRedisObjectIsNamedAndDeletedOnlyWhenAsked(Cluster cluster) throws Exception {
     redis(cluster, "HSET c*rt:1 sku 2\nSET c*rt:2 v\nSADD cart:3 a");
     CommandsHere commands = new CommandsHere(cluster);
-    for (String verb : List.of("get", "exist", "del")) {
-      CommandsHere.Ending ending = commands.run("kv " + verb + " c*rt:1");
-      assertThat(ending.exitCode()).isEqualTo(7);
+    for (String verb : List.of("put %s v", "get %s", "get2 %s", "exist %s", "del %s")) {
+      CommandsHere.Ending ending = commands.run("kv " + verb.formatted("c*rt:1"));
+      assertThat(ending.exitCode()).isEqualTo(1);
       assertThat(ending.out()).isEmpty();
       assertThat(ending.err())
           .contains("is a Redis hash", "raftwood kv redis get")

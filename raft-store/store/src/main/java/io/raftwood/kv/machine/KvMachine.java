@@ -106,7 +106,7 @@ public final class KvMachine implements TransactionalMachine {
     return KvResultCodec.encode(KvQueryCodec.decode(query).dispatch(new RecordReader(context)));
   }
 
-  /** Outside of transactions an object is absent, as hustdb's clients expect. */
+  /** Transactions saw objects at earlier levels than other queries did. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
     return isOfObject(context, query)

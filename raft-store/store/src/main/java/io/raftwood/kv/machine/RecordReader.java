@@ -6,6 +6,7 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.RecordLocation;
@@ -116,7 +117,9 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   private KvResult absent(RecordId id) {
     if (id.kind() == RecordKind.KEY) {
-      return new KvResult.Absent();
+      return FoundObject.blocksKey(context, id.name())
+          ? new KvResult.WrongKind()
+          : new KvResult.Absent();
     }
     Optional<RecordKind> kind = Catalogues.kindOf(context, id.table());
     boolean other = kind.isPresent() && kind.get() != id.kind();

@@ -10,6 +10,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.Ttl;
+import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.RecordLocation;
@@ -161,10 +162,13 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     return met ? Optional.empty() : Optional.of(new KvResult.VersionMismatch(current));
   }
 
-  /** A table is of one kind; a record that exists proves that it is of its own. */
+  /** A table or a key is of one kind; a record that exists proves that it is of its own. */
   private boolean isOtherKind(RecordId id, StoredRecord record) {
-    if (id.kind() == RecordKind.KEY || record.exists()) {
+    if (record.exists()) {
       return false;
+    }
+    if (id.kind() == RecordKind.KEY) {
+      return FoundObject.blocksKey(context.asQuery(), id.name());
     }
     Optional<RecordKind> kind = Catalogues.kindOf(context.asQuery(), id.table());
     return kind.isPresent() && kind.get() != id.kind();

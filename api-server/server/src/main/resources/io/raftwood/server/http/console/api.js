@@ -55,6 +55,7 @@ export class Refusal extends Error {
 /** @type {Record<string, string>} */
 const REASONS = {
   'not-found': 'There is no such record.',
+  'wrong-kind': 'A Redis object, or a table of another type, has this name.',
   'version-conflict': 'The record was changed by someone else. Reload it.',
   gone: 'Some changes were missed. Start the watch again.',
   'outcome-unknown': 'The outcome is unknown. Check whether the change took effect before you retry.',
