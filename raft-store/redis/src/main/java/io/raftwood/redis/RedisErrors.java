@@ -119,4 +119,12 @@ public final class RedisErrors {
   public static Error forbiddenDatabase(int database) {
     return new Error("NOPERM", "this user has no permissions to access database " + database);
   }
+
+  /** A key would exceed its database's limit. It begins as Redis' does, which clients look for. */
+  public static Error aboveLimit(int database) {
+    return new Error(
+        "OOM",
+        "command not allowed when used memory > 'maxmemory': the key would exceed the limit of database "
+            + database);
+  }
 }

@@ -134,6 +134,14 @@ public sealed interface KvResult {
     }
   }
 
+  /** The key would be larger than the limit of its whole database; nothing changed. */
+  record AboveLimit() implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.aboveLimit(this);
+    }
+  }
+
   /** An increment happened; {@code number} is the field's new one. */
   record Incremented(long number, long version) implements KvResult {
     @Override
@@ -275,6 +283,8 @@ public sealed interface KvResult {
     R notANumber(NotANumber result);
 
     R outOfRange(OutOfRange result);
+
+    R aboveLimit(AboveLimit result);
 
     R incremented(Incremented result);
 

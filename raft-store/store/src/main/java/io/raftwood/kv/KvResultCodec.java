@@ -14,6 +14,7 @@ import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
+import io.raftwood.kv.KvResult.AboveLimit;
 import io.raftwood.kv.KvResult.Absent;
 import io.raftwood.kv.KvResult.Deleted;
 import io.raftwood.kv.KvResult.Exists;
@@ -124,8 +125,8 @@ public final class KvResultCodec {
           .add(
               18,
               RangeCount.class,
-              f ->
-                  new RangeCount(f.varint(RangeCount::count), f.optional(RangeCount::last, BYTES)));
+              f -> new RangeCount(f.varint(RangeCount::count), f.optional(RangeCount::last, BYTES)))
+          .add(20, AboveLimit.class, f -> new AboveLimit());
 
   private static final Layout<KvResult> OBSERVED =
       PLAIN.only(Found.class, Absent.class, WrongKind.class);

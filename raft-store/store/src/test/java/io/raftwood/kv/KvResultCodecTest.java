@@ -50,6 +50,7 @@ class KvResultCodecTest {
     keeps("exists-expiring", new KvResult.Expiring(300, new KvResult.Exists(2, modRevision)));
     keeps("purged", new KvResult.Purged(1000, true));
     keeps("wrong-kind", new KvResult.WrongKind());
+    assertThat(KvResultCodec.encode(new KvResult.AboveLimit()).toHex()).isEqualTo("0114");
     keeps("not-a-number", new KvResult.NotANumber());
     keeps("out-of-range", new KvResult.OutOfRange());
     keeps("incremented", new KvResult.Incremented(-2, 3));
@@ -102,7 +103,7 @@ class KvResultCodecTest {
   void resultsOfUnknownFormatTagOrFlagAreRefused() {
     DECODER.refuses(Bytes.of(2, 3));
     DECODER.refuses(Bytes.of(1, 0));
-    DECODER.refuses(Bytes.of(1, 20));
+    DECODER.refuses(Bytes.of(1, 21));
     DECODER.refuses(Bytes.of(1, 19, 1, 3));
     DECODER.refuses(Bytes.of(1, 255));
     DECODER.refuses(Bytes.of(1, 7, 1, 2));

@@ -130,6 +130,19 @@ class DatabaseLimitsTest {
   }
 
   @Test
+  void aValueAboveTheLimitIsRefusedInEveryGroupUntilTheLimitIsLifted() throws IOException {
+    try (RespClient client = connect(2, 6)) {
+      for (String limit : List.of("1KiB --policy allkeys-lru", "none")) {
+        assertThat(run("limit 6 " + limit).exitCode()).isZero();
+        for (int i = 0; i < 8; i++) {
+          assertThat(client.ask("SET", i + ":large", VALUE.repeat(2)))
+              .startsWith(limit.equals("none") ? OK : "-OOM");
+        }
+      }
+    }
+  }
+
+  @Test
   void databaseZeroMayEvictUntilHustdbWritesAKey() throws IOException {
     assertThat(run("limit 0 1GiB --policy allkeys-lru").exitCode()).isZero();
     new CommandsHere(cluster).run("kv put key value").ok();

@@ -147,6 +147,11 @@ record HustdbResponse(int status, Map<String, String> headers, String body) {
     }
 
     @Override
+    public HustdbResponse aboveLimit(KvResult.AboveLimit result) {
+      throw new AssertionError("the model has no limits");
+    }
+
+    @Override
     public HustdbResponse incremented(KvResult.Incremented result) {
       return plain(200, Long.toString(result.number()));
     }

@@ -6,6 +6,7 @@ import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.cluster.machine.LimitMachine;
 import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Deadline;
@@ -17,6 +18,7 @@ import io.raftwood.redis.FlushCommand;
 import io.raftwood.redis.eviction.EvictionHost;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.Units;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,6 +33,8 @@ public record LimitRequests(
     implements LimitAdmin {
   /** A census sees all objects of a smaller part, and is more recent. */
   private static final long REFINED_KEYS_MIN = 10_000;
+
+  private static final Duration COPY_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
   public CompletableFuture<List<DatabaseLimit>> all() {
@@ -62,7 +66,21 @@ public record LimitRequests(
         .thenCompose(done -> force || !limit.isSet() ? passed : requireRoom(database, limit))
         .thenCompose(
             done -> router.write(ClusterMap.META_GROUP, LimitMachine.set(database, limit), options))
-        .thenCompose(done -> node.catchUp());
+        .thenCompose(done -> CompletableFuture.allOf(node.catchUp(), copyToGroups()));
+  }
+
+  /** So that the next write meets the new limit. Leaders catch up on what fails here. */
+  private CompletableFuture<Void> copyToGroups() {
+    RequestOptions options = RequestOptions.linearizable(Deadline.after(COPY_TIMEOUT), executor);
+    return node.limits(ReadConsistency.LINEARIZABLE)
+        .thenApply(KeyLimitMachine::command)
+        .thenCompose(
+            command ->
+                CompletableFuture.allOf(
+                    node.groups().stream()
+                        .map(group -> router.write(group.name(), command, options))
+                        .toArray(CompletableFuture<?>[]::new)))
+        .exceptionally(failure -> null);
   }
 
   private CompletableFuture<Void> requireFlushable(RequestOptions options) {

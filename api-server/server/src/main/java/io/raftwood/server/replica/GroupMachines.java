@@ -9,6 +9,7 @@ import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.cluster.machine.LimitMachine;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.ExpiryPurger;
+import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.machine.RecordArchive;
@@ -104,6 +105,7 @@ public record GroupMachines(
         new FlushMachine(),
         new EvictionMachine(),
         new MeasurementMachine(),
+        new KeyLimitMachine(),
         new SubscriptionMachine(),
         trees,
         new SweepMachine(TRIMS),

@@ -3,8 +3,12 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.kv.redis.DatabaseLimit;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
@@ -29,6 +33,7 @@ import io.raftwood.slot.RoutingKey;
 import io.raftwood.slot.SlotRule;
 import io.raftwood.tree.ReplicatedTreeStore;
 import io.raftwood.tree.TreeMachine;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +47,7 @@ final class OneReplica implements GroupClient, Transactions {
       new ReplicaState(
           "data-0",
           new InMemoryTablets(),
-          List.of(new KvMachine(), new TreeMachine(), new RedisMachine()),
+          List.of(new KvMachine(), new TreeMachine(), new RedisMachine(), new KeyLimitMachine()),
           new BarrierHashes(Runnable::run));
   private long index;
 
@@ -57,6 +62,12 @@ final class OneReplica implements GroupClient, Transactions {
   /** Goes on to a higher feature level. */
   void raise(int level) {
     apply(new KernelCommand.RaiseLevel(level).toCommand());
+  }
+
+  /** Gives every database a limit. */
+  void limit(long bytes) {
+    DatabaseLimit limit = new DatabaseLimit(bytes, EvictionPolicy.NOEVICTION);
+    apply(KeyLimitMachine.command(Collections.nCopies(KvLimits.DATABASES, limit)));
   }
 
   /** Carries out a command of Redis. */

@@ -55,6 +55,23 @@ class RefusedKeysTest {
     }
   }
 
+  @Test
+  void aKeyAboveTheLimitOfItsDatabaseIsRefused() throws IOException {
+    replica.raise(FeatureLevel.NEWEST);
+    replica.limit(10);
+    String error = "too-long:value exceeds the limit of database 0";
+    try (TestServer server = new TestServer(TestServer.settings(), replica::in)) {
+      assertThat(server.ask("GET", "/put?key=k&val=123456789").status()).isEqualTo(200);
+      assertRefused(server.ask("GET", "/put?key=k&val=1234567890"), error);
+      String put = "{\"then\":\"put\",\"key\":\"k\",\"val\":\"1234567890\"}";
+      assertThat(transact(server, PUT_FREE + put).header("Error"))
+          .isEqualTo("call-refused:line 2: " + error);
+      assertRefused(server.ask("GET", "/get?key=free"), "not-found");
+      assertThat(server.ask("GET", "/get?key=k").text()).isEqualTo("123456789");
+      assertThat(server.ask("GET", "/hset?tb=t&key=k&val=1234567890").status()).isEqualTo(200);
+    }
+  }
+
   private void addObject(int level) {
     replica.raise(level);
     replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("jobs"), List.of(Bytes.utf8("m"))));

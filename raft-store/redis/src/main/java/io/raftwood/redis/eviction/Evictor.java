@@ -35,6 +35,7 @@ public final class Evictor {
 
   private final EvictionHost host;
   private final LimitGate gate;
+  private final LimitCopies copies;
   private final long heapBytes = MemoryPlan.EVICTION.bytes();
   private final UsageBoard board = new UsageBoard();
   private final Queue<Bytes> inbox = new ConcurrentLinkedQueue<>();
@@ -54,6 +55,7 @@ public final class Evictor {
   public Evictor(EvictionHost host, LimitGate gate) {
     this.host = host;
     this.gate = gate;
+    this.copies = new LimitCopies(host);
   }
 
   public UsageBoard board() {
@@ -75,7 +77,7 @@ public final class Evictor {
   /**
    * Runs a round at the time {@code nanos}. Eviction takes its heap from {@code memory}.
    *
-   * @return whether any database has a limit
+   * @return whether any database has a limit, or still has one in a group's copy
    */
   public boolean round(long nanos, ByteBudget memory) {
     List<DatabaseLimit> limits = host.limits(ReadConsistency.LOCAL).join();
@@ -111,7 +113,7 @@ public final class Evictor {
     if (!after.isEmpty()) {
       host.broadcast(after);
     }
-    return limited;
+    return copies.update(limits, limited ? groups : host.groups()) || limited;
   }
 
   /** Lets tablets close: for the thread of the rounds, after one that failed and after the last. */

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.object.ExpiryTally;
 import io.raftwood.kv.object.StoredKey;
@@ -15,6 +16,7 @@ import io.raftwood.raft.Family;
 import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.KeyLimits;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.Prefetch;
@@ -126,7 +128,9 @@ public final class RedisMachine implements TransactionalMachine {
     }
     List<FlushReport> flushes = new ArrayList<>();
     Function<ApplyContext, RedisReply> write =
-        decode(AllowanceCodec.unmarked(command), context.level(), nextRevision, flushes::add);
+        limited(
+            limits(context, command),
+            decode(AllowanceCodec.unmarked(command), context.level(), nextRevision, flushes::add));
     // The steps of a large transaction share its account, and are undone together.
     RedisReply reply =
         context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write);
@@ -135,6 +139,34 @@ public final class RedisMachine implements TransactionalMachine {
     return flushes.isEmpty() || isCrowded(result)
         ? result
         : RedisReplyCodec.withReport(flushes.get(0), result);
+  }
+
+  /** What a full database accepts meets no limit here either, so that workers can drain it. */
+  private KeyLimits limits(ApplyContext context, Bytes command) {
+    KeyLimits limits = KeyLimitMachine.limits(context);
+    return limits.isNone()
+            || !adds(command)
+            || InvocationCodec.isInvocation(command)
+                && InvocationCodec.isInMode(command, Invocation.Mode.AT_LIMIT)
+        ? KeyLimits.NONE
+        : limits;
+  }
+
+  /** Undoes all of a command or script that makes a key too large. */
+  private static Function<ApplyContext, RedisReply> limited(
+      KeyLimits limits, Function<ApplyContext, RedisReply> write) {
+    if (limits.isNone()) {
+      return write;
+    }
+    return context -> {
+      Runnable undo = context.savepoint();
+      try {
+        return write.apply(context.with(limits));
+      } catch (KeyLimits.ExceededException e) {
+        undo.run();
+        return RedisErrors.aboveLimit(e.database());
+      }
+    };
   }
 
   private static Bytes encode(int level, RedisReply reply) {

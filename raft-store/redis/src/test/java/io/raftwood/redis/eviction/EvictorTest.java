@@ -345,7 +345,7 @@ class EvictorTest {
 
   private void chooseAll(int database) {
     node.confirmation = new CompletableFuture<>();
-    node.limit(database, 1, ALLKEYS_LRU);
+    node.limit(database, 5, ALLKEYS_LRU);
     node.rounds(1);
   }
 

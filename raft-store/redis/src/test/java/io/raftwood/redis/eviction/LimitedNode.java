@@ -7,6 +7,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.EvictionMachine;
+import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.EvictionPolicy;
@@ -55,7 +56,9 @@ final class LimitedNode implements EvictionHost {
   }
 
   LimitedNode(int level) {
-    redis = new InMemoryRedis(level, new EvictionMachine(), new MeasurementMachine());
+    redis =
+        new InMemoryRedis(
+            level, new EvictionMachine(), new MeasurementMachine(), new KeyLimitMachine());
     store =
         new ReplicatedRedisStore(
             redis, redis, StorePolicy.flushing(any -> true), () -> false, gate);

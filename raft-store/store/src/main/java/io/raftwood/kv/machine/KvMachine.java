@@ -153,6 +153,7 @@ public final class KvMachine implements TransactionalMachine {
     }
     return said instanceof KvResult.VersionMismatch
         || said instanceof KvResult.WrongKind
+        || said instanceof KvResult.AboveLimit
         || said instanceof KvResult.NotANumber
         || said instanceof KvResult.OutOfRange;
   }

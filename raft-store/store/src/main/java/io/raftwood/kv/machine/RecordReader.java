@@ -117,13 +117,18 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   private KvResult absent(RecordId id) {
     if (id.kind() == RecordKind.KEY) {
-      return FoundObject.blocksKey(context, id.name())
-          ? new KvResult.WrongKind()
-          : new KvResult.Absent();
+      return isObject(id.name()) ? new KvResult.WrongKind() : new KvResult.Absent();
     }
     Optional<RecordKind> kind = Catalogues.kindOf(context, id.table());
     boolean other = kind.isPresent() && kind.get() != id.kind();
     return other ? new KvResult.WrongKind() : new KvResult.Absent();
+  }
+
+  /** The totals are cached, and spare a group without objects the lookup. */
+  private boolean isObject(Bytes name) {
+    return Feature.EXACT_JSON.isEnabledAt(context.level())
+        && Catalogue.objects(context.view()).count() > 0
+        && FoundObject.find(context, name).isPresent();
   }
 
   private Optional<RecordRow> live(RecordId id) {

@@ -10,7 +10,6 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.Ttl;
-import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.RecordLocation;
@@ -18,6 +17,7 @@ import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,13 +34,33 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
   @Override
   public KvResult put(KvCommand.Put command) {
     StoredRecord record = stored(command.id(), command.expectedVersion());
+    Optional<StoredObject> object = objectInPlaceOf(command.id(), record);
+    if (isInTheWay(object)) {
+      return new KvResult.WrongKind();
+    }
     long current = liveVersion(record);
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    long size = (long) command.id().name().length() + command.value().length();
+    if (command.id().kind() == RecordKind.KEY && !KeyLimitMachine.limits(context).fits(size)) {
+      return new KvResult.AboveLimit();
+    }
     markIfKey(command.id());
-    return new KvResult.Stored(write(record, current, command.ttl(), command.value()));
+    return new KvResult.Stored(write(record, current, command.ttl(), command.value(), object));
+  }
+
+  /** The object that has the name of the key {@code id}, expired or not. */
+  private Optional<StoredObject> objectInPlaceOf(RecordId id, StoredRecord record) {
+    return id.kind() == RecordKind.KEY && !record.exists()
+        ? StoredObject.stored(context, id.name())
+        : Optional.empty();
+  }
+
+  private boolean isInTheWay(Optional<StoredObject> object) {
+    return Feature.EXACT_JSON.isEnabledAt(context.level())
+        && object.flatMap(StoredObject::found).isPresent();
   }
 
   private void markIfKey(RecordId written) {
@@ -132,7 +152,9 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     StoredRecord record = stored(command.id(), command.expectedVersion());
     long current = liveVersion(record);
     if (current == 0) {
-      return isOtherKind(command.id(), record) ? new KvResult.WrongKind() : new KvResult.Absent();
+      boolean other =
+          isOtherKind(command.id(), record) || isInTheWay(objectInPlaceOf(command.id(), record));
+      return other ? new KvResult.WrongKind() : new KvResult.Absent();
     }
     if (command.expectedVersion() != 0 && command.expectedVersion() != current) {
       return new KvResult.VersionMismatch(current);
@@ -162,23 +184,27 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     return met ? Optional.empty() : Optional.of(new KvResult.VersionMismatch(current));
   }
 
-  /** A table or a key is of one kind; a record that exists proves that it is of its own. */
+  /** A table is of one kind; a record that exists proves that it is of its own. */
   private boolean isOtherKind(RecordId id, StoredRecord record) {
-    if (record.exists()) {
+    if (id.kind() == RecordKind.KEY || record.exists()) {
       return false;
-    }
-    if (id.kind() == RecordKind.KEY) {
-      return FoundObject.blocksKey(context.asQuery(), id.name());
     }
     Optional<RecordKind> kind = Catalogues.kindOf(context.asQuery(), id.table());
     return kind.isPresent() && kind.get() != id.kind();
   }
 
   private long write(StoredRecord record, long current, Ttl ttl, Bytes value) {
+    return write(record, current, ttl, value, Optional.empty());
+  }
+
+  private long write(
+      StoredRecord record, long current, Ttl ttl, Bytes value, Optional<StoredObject> replaced) {
     long version = KvLimits.versionAfter(current);
     long now = context.clockMillis();
     long expiry = ttl.expiryMillis(now, record.liveAt(now).map(RecordRow::expiryMillis).orElse(0L));
-    record.write(RecordRow.of(version, context.revision(), expiry, value), StoredObject::giveWay);
+    record.write(
+        RecordRow.of(version, context.revision(), expiry, value),
+        (same, name) -> replaced.ifPresent(StoredObject::dropForGood));
     record.report(EventName.SET);
     return version;
   }

@@ -2,7 +2,6 @@ package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.ObjectType;
-import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.QueryClock;
@@ -54,13 +53,6 @@ public final class FoundObject {
     return Heads.find(context.view(), name)
         .filter(row -> context.clock().isLive(row.endMillis()))
         .map(row -> new FoundObject(context.view(), row, context.clock()));
-  }
-
-  /** Whether the key {@code name} is of the wrong kind for commands and queries on records. */
-  public static boolean blocksKey(QueryContext context, Bytes name) {
-    return Feature.EXACT_JSON.isEnabledAt(context.level())
-        && Catalogue.objects(context.view()).count() > 0
-        && find(context, name).isPresent();
   }
 
   public ObjectType type() {

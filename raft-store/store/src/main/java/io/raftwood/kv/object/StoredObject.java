@@ -12,6 +12,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.KeyLimits;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ public final class StoredObject {
   }
 
   /** The object {@code name}, expired or not. */
-  private static Optional<StoredObject> stored(ApplyContext context, Bytes name) {
+  public static Optional<StoredObject> stored(ApplyContext context, Bytes name) {
     if (!hasAny(context)) {
       return Optional.empty();
     }
@@ -277,9 +278,10 @@ public final class StoredObject {
       next = new ObjectCompaction(batch, context.budget()).after(next, removals);
     }
     removals = 0;
+    Catalogue.Objects after = next.figures(name);
     Catalogue.Objects change =
-        next.figures(name)
-            .minus(stored.map(row -> row.figures(name)).orElse(Catalogue.Objects.NONE));
+        after.minus(stored.map(row -> row.figures(name)).orElse(Catalogue.Objects.NONE));
+    context.limits().check(after.bytes() - change.bytes(), after.bytes());
     Catalogues.changeObjects(context, name, change);
     // Any object may be dropped later, and an element has up to two rows.
     context.budget().notePurgeable(2 * Math.max(0, change.elements()));
@@ -413,7 +415,7 @@ public final class StoredObject {
 
   /** Gives the object, which exists, the name {@code to}, in the place of whatever has that. */
   public void rename(Bytes to) {
-    StoredObject target = new StoredObject(context, to);
+    StoredObject target = new StoredObject(context.with(KeyLimits.NONE), to);
     target.clearName();
     PoppedKeys.forget(context, name);
     Optional<ObjectRow> moved = present;

@@ -51,7 +51,8 @@ public final class Databases {
         group.level(),
         group.changes().inDatabase(database),
         group.budget(),
-        group.ownership().in(database));
+        group.ownership().in(database),
+        group.limits().in(database));
   }
 
   /** Database 0 and those that were ever written to, ascending. Lookups pass no tombstones. */

@@ -98,6 +98,7 @@ public final class StoredRecord {
    * @param newKey is given the name if this creates a key, to remove whatever else has that name
    */
   public void write(RecordRow next, BiConsumer<ApplyContext, Bytes> newKey) {
+    checkLimit(next);
     boolean indexed =
         row.isPresent()
             && row.get().expiryMillis() == next.expiryMillis()
@@ -147,6 +148,16 @@ public final class StoredRecord {
     RecordRow next = old.overwrite(batch, place, version, context.revision(), offset, part);
     reportWritten(next);
     batch.put(rowKey, next.summary());
+  }
+
+  private void checkLimit(RecordRow next) {
+    if (id.kind() == RecordKind.KEY && !context.limits().isNone()) {
+      context.limits().check(liveAt(context.clockMillis()).map(this::size).orElse(0L), size(next));
+    }
+  }
+
+  private long size(RecordRow of) {
+    return Catalogue.figures(id, of).size();
   }
 
   private void writePointer(RecordRow next) {

@@ -16,6 +16,7 @@ import io.raftwood.storage.StorageBatch;
  * @param changes is told what the command changes, for watchers
  * @param budget what the commands of this log entry share
  * @param ownership the slots that the group serves at this command
+ * @param limits how large the command may make a key
  */
 public record ApplyContext(
     StorageBatch batch,
@@ -24,7 +25,21 @@ public record ApplyContext(
     int level,
     ChangeSink changes,
     EntryBudget budget,
-    Ownership ownership) {
+    Ownership ownership,
+    KeyLimits limits) {
+
+  /** For a command that may write keys of any size. */
+  public ApplyContext(
+      StorageBatch batch,
+      long revision,
+      long clockMillis,
+      int level,
+      ChangeSink changes,
+      EntryBudget budget,
+      Ownership ownership) {
+    this(batch, revision, clockMillis, level, changes, budget, ownership, KeyLimits.NONE);
+  }
+
   /** In a group that has never split. */
   public ApplyContext(
       StorageBatch batch,
@@ -44,7 +59,15 @@ public record ApplyContext(
 
   /** This context with another view of its batch. */
   public ApplyContext with(StorageBatch sameRows) {
-    return new ApplyContext(sameRows, revision, clockMillis, level, changes, budget, ownership);
+    return new ApplyContext(
+        sameRows, revision, clockMillis, level, changes, budget, ownership, limits);
+  }
+
+  /** This context with other limits. */
+  public ApplyContext with(KeyLimits other) {
+    return other.equals(limits)
+        ? this
+        : new ApplyContext(batch, revision, clockMillis, level, changes, budget, ownership, other);
   }
 
   /**
@@ -64,7 +87,7 @@ public record ApplyContext(
   /** This context for changes that watchers must not see. */
   public ApplyContext unwatched() {
     return new ApplyContext(
-        batch, revision, clockMillis, level, ChangeSink.NONE, budget, ownership);
+        batch, revision, clockMillis, level, ChangeSink.NONE, budget, ownership, limits);
   }
 
   /** For a query on the state with this command's changes so far. */

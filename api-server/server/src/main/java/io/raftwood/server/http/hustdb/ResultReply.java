@@ -58,6 +58,11 @@ final class ResultReply implements KvResult.Handler<Reply> {
   }
 
   @Override
+  public Reply aboveLimit(KvResult.AboveLimit result) {
+    return Reply.of(Outcome.TOO_LONG, "value exceeds the limit of database 0");
+  }
+
+  @Override
   public Reply incremented(KvResult.Incremented result) {
     Bytes number = Bytes.utf8(Long.toString(result.number()));
     return Reply.value(result.version(), number);

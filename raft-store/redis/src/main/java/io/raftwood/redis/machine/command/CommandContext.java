@@ -190,7 +190,7 @@ public final class CommandContext {
     for (Bytes argument : arguments) {
       before.budget().take(argument.length() + ARGUMENT_OVERHEAD);
     }
-    writes = Optional.of(nextRevision.get().with(before.batch()));
+    writes = Optional.of(nextRevision.get().with(before.batch()).with(before.limits()));
   }
 
   private RedisReply implement(CommandSpec spec, List<Bytes> arguments) {

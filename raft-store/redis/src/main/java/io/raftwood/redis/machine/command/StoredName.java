@@ -10,6 +10,7 @@ import io.raftwood.kv.object.PoppedKeys;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.KeyLimits;
 import io.raftwood.redis.LimitErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,12 +101,12 @@ public final class StoredName {
     database.changes().event(event, type, other);
   }
 
-  /** Renames the key, which must exist, overwriting {@code to}. */
+  /** Renames the key, which must exist, overwriting {@code to}. No limit stops that. */
   public void rename(Bytes to) {
     if (object.isPresent()) {
       object.get().rename(to);
     } else {
-      copy(context, to);
+      copy(context.with(KeyLimits.NONE), to);
       key.remove();
     }
     report(EventName.RENAME_FROM, context, name);
