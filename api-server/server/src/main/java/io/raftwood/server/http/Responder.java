@@ -80,12 +80,11 @@ public final class Responder {
     }
   }
 
-  /** Begins a streamed response, which proxies and browsers must not cache or buffer. */
+  /** Begins a streamed response, which proxies must not buffer. */
   StreamSinkChannel begin(HttpServerExchange exchange, OutcomeRow row, String contentType) {
     exchange.setStatusCode(row.status());
     HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType);
-    headers.put(Headers.CACHE_CONTROL, "no-store");
     headers.put(ACCEL_BUFFERING, "no");
     return exchange.getResponseChannel();
   }
@@ -93,6 +92,8 @@ public final class Responder {
   private HeaderMap introduce(HttpServerExchange exchange) {
     HeaderMap headers = exchange.getResponseHeaders();
     headers.put(Headers.SERVER, serverName);
+    // Writes are GET requests too, and a cache would answer a repeated one without sending it.
+    headers.put(Headers.CACHE_CONTROL, "no-store");
     if (exchange.getRequestHeaders().contains(MIN_LEVEL)) {
       headers.put(MIN_LEVEL, FeatureLevel.OLDEST_SERVED);
     }

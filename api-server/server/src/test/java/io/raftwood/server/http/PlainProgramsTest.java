@@ -53,7 +53,13 @@ class PlainProgramsTest {
         assertThat(response.text()).isEqualTo("value");
         assertThat(response.headers().keySet())
             .containsExactlyInAnyOrder(
-                "connection", "version", "server", "content-type", "content-length", "date");
+                "connection",
+                "version",
+                "server",
+                "content-type",
+                "content-length",
+                "date",
+                "cache-control");
       }
     }
   }

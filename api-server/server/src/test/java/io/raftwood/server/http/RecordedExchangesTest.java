@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What the original answered, we answer in strict mode: status, headers (but Date, and Error, which
- * every refusal has more) and body; but for the deviations that recorded.tsv names and the page
- * explains.
+ * What the original answered, we answer in strict mode: status, headers (but Date, Cache-Control,
+ * and Error, which every refusal has more) and body; but for the deviations that recorded.tsv names
+ * and the page explains.
  */
 @Tag("long")
 class RecordedExchangesTest {
@@ -173,6 +173,7 @@ class RecordedExchangesTest {
   private static void check(Answer expected, Response response, boolean strict) {
     Map<String, String> headers = new TreeMap<>(response.headers());
     assertThat(headers.remove("server")).isEqualTo(strict ? SERVER : "raftwood");
+    assertThat(headers.remove("cache-control")).isEqualTo("no-store");
     assertThat(headers.remove("date")).endsWith("GMT");
     assertThat(headers.remove("content-length")).isEqualTo("" + response.body().length);
     if (response.status() >= 400 && !expected.headers().containsKey("error")) {

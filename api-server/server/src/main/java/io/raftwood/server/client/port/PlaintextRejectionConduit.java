@@ -25,7 +25,7 @@ public final class PlaintextRejectionConduit
               + TEXT.length()
               + "\r\nError: "
               + ERROR
-              + "\r\nConnection: close\r\n\r\n"
+              + "\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n"
               + TEXT);
 
   private final StreamSinkChannel sink;
