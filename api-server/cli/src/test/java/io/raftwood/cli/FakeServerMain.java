@@ -63,7 +63,8 @@ public final class FakeServerMain {
   }
 
   private static HttpContext serve(HttpServer server, String path, int status, String body) {
-    return server.createContext(
+    return MockNode.serve(
+        server,
         path,
         exchange -> {
           byte[] bytes = body.getBytes(StandardCharsets.UTF_8);

@@ -12,7 +12,8 @@ public final class MockLevel {
 
   /** Lets {@code server} pass the check. */
   public static void serve(HttpServer server) {
-    server.createContext(
+    MockNode.serve(
+        server,
         "/metrics",
         exchange -> respond(exchange, FeatureLevel.OLDEST_SERVED, FeatureLevel.OLDEST_SERVED));
   }

@@ -90,7 +90,8 @@ class PackagingCommandsTest {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     int[] asked = {0};
-    server.createContext(
+    MockNode.serve(
+        server,
         "/readyz",
         exchange -> {
           asked[0]++;

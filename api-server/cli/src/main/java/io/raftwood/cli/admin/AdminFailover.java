@@ -64,7 +64,8 @@ record AdminFailover(Duration timeout) implements FailoverPolicy {
               + " gave no definite response: "
               + request.path()
               + " may have been executed, or may still be; check the cluster's state before you"
-              + " repeat the command");
+              + " repeat the command:"
+              + attempts.reasons());
     }
     String summary =
         attempts.responded()

@@ -60,7 +60,10 @@ final class NodeFanOut {
                     response -> sort(name, response, responses, failures),
                     () -> failures.add(name + " (" + address + ") does not respond")));
     if (responses.isEmpty()) {
-      throw new CommandFailedException(ExitCode.FAILED, String.join("; ", failures));
+      // A node without a response may have executed the request.
+      boolean refused = all.values().stream().allMatch(one -> one.response().isPresent());
+      throw new CommandFailedException(
+          refused ? ExitCode.FAILED : ExitCode.UNAVAILABLE, String.join("; ", failures));
     }
     failures.forEach(failure -> err.println("raftwood: " + failure));
     err.flush();

@@ -39,8 +39,6 @@ public final class BackupRefusals implements ApiRefusals {
         return "there is no tree of that name; a line of kind tree must come before its entries";
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
-      case "":
-        return ApiRefusals.strangeServer(reply);
       default:
         return ApiRefusals.unexplained(request, reply);
     }

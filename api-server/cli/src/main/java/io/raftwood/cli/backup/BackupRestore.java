@@ -128,6 +128,7 @@ final class BackupRestore {
 
   static ApiRequest request(String call, String id) {
     return ApiRequest.post("/admin/restore/" + call, Target.CLUSTER, Retry.SEQUENTIAL)
+        .writing()
         .with("id", id);
   }
 

@@ -11,14 +11,6 @@ public interface ApiRefusals {
    */
   CommandFailedException of(ApiRequest request, ApiResponse reply);
 
-  /** The message for a server that is not a Raftwood node. */
-  static String strangeServer(ApiResponse reply) {
-    return reply.endpoint()
-        + " returned HTTP "
-        + reply.status()
-        + " without an Error header; is it a Raftwood node? See --endpoints";
-  }
-
   /** The message for a node that is too old to know the path. */
   static String unknownPath(ApiRequest request, ApiResponse reply) {
     return reply.endpoint()

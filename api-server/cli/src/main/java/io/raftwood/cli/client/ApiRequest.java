@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param body may be empty
  * @param type the content type of the body
  * @param idempotencyKey lets nodes recognize a write that is sent again
+ * @param writes whether it changes data, so that a lost response leaves its outcome unknown
  */
 public record ApiRequest(
     Target target,
@@ -23,7 +24,8 @@ public record ApiRequest(
     Bytes body,
     String type,
     Optional<String> idempotencyKey,
-    Retry retry) {
+    Retry retry,
+    boolean writes) {
   private static final String BYTES = "application/octet-stream";
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final PercentEncoder BRACES = PercentEncoder.reserving("{}");
@@ -42,7 +44,7 @@ public record ApiRequest(
     String query = parts.length > 1 ? parts[1] : "";
     Retry retry = method.equals("GET") ? Retry.HEDGED : Retry.AT_MOST_ONCE;
     return new ApiRequest(
-        target, method, parts[0], query, Bytes.EMPTY, BYTES, Optional.empty(), retry);
+        target, method, parts[0], query, Bytes.EMPTY, BYTES, Optional.empty(), retry, false);
   }
 
   /** A {@code POST} without an idempotency key. */
@@ -57,7 +59,15 @@ public record ApiRequest(
   /** A write, which is applied once however often it is sent. */
   public static ApiRequest write(String path, Target target, String idempotencyKey) {
     return new ApiRequest(
-        target, "POST", path, "", Bytes.EMPTY, BYTES, Optional.of(idempotencyKey), Retry.HEDGED);
+        target,
+        "POST",
+        path,
+        "",
+        Bytes.EMPTY,
+        BYTES,
+        Optional.of(idempotencyKey),
+        Retry.HEDGED,
+        true);
   }
 
   public ApiRequest with(String name, Bytes value) {
@@ -75,21 +85,27 @@ public record ApiRequest(
   /** Adds a parameter in which nodes decode only braces; the rest must be URL-safe. */
   public ApiRequest withPlain(String name, String value) {
     String more = joined(query, name, BRACES.encode(Bytes.utf8(value)));
-    return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry);
+    return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry, writes);
   }
 
   public ApiRequest withRetry(Retry policy) {
-    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy);
+    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy, writes);
+  }
+
+  /** Marks a request that changes data, and is safe to repeat without a key of its own. */
+  public ApiRequest writing() {
+    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, retry, true);
   }
 
   public ApiRequest withBody(Bytes content) {
-    return new ApiRequest(target, method, path, query, content, type, idempotencyKey, retry);
+    return new ApiRequest(
+        target, method, path, query, content, type, idempotencyKey, retry, writes);
   }
 
   /** Adds a field to the form-encoded body. The request must have no other kind of body. */
   public ApiRequest withField(String name, Bytes value) {
     Bytes form = Bytes.utf8(joined(body.toUtf8(), name, PercentEncoder.URL.encode(value)));
-    return new ApiRequest(target, method, path, query, form, FORM, idempotencyKey, retry);
+    return new ApiRequest(target, method, path, query, form, FORM, idempotencyKey, retry, writes);
   }
 
   public ApiRequest withField(String name, String value) {

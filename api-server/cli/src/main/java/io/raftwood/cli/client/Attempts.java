@@ -81,7 +81,7 @@ public final class Attempts {
   }
 
   boolean mayBeDone() {
-    return mayBeDone || request.idempotencyKey().isPresent() && questions.awaitsSomebody();
+    return mayBeDone || request.writes() && questions.awaitsSomebody();
   }
 
   /** Tries each endpoint that has no attempt in flight, until a response is definite. */
@@ -170,11 +170,22 @@ public final class Attempts {
 
   private void failed(String endpoint, IOException failure) {
     reasons.put(endpoint, policy.reason(endpoint, failure));
-    if (!(failure instanceof NotSentException)) {
-      reachable = true;
+    reachable |= isReachable(failure);
+    boolean sent =
+        failure instanceof ForeignResponseException foreign
+            ? foreign.wasSent()
+            : !(failure instanceof NotSentException);
+    if (sent) {
       inDoubt = Optional.of(endpoint);
-      mayBeDone |= request.idempotencyKey().isPresent();
+      mayBeDone |= request.writes();
     }
+  }
+
+  /** Whether a node may be behind the endpoint that failed so, and worth another attempt. */
+  static boolean isReachable(IOException failure) {
+    return failure instanceof ForeignResponseException foreign
+        ? foreign.isTransient()
+        : !(failure instanceof NotSentException);
   }
 
   static Duration least(Duration one, Duration other) {

@@ -45,14 +45,16 @@ public final class CommandSession {
   private CommandSession(
       CommandSession like, List<String> endpoints, Identity identity, ApiRefusals refusals) {
     this.policy = new DataFailover(like.policy.timeout(), refusals);
-    this.http = new NodeClient(identity).ofAnyLevel();
+    this.http = NodeClient.ofAnyServer(identity);
     this.endpoints = endpoints;
     this.client = clientOf(endpoints);
     this.results = like.results;
     this.err = like.err;
   }
 
-  /** A session with a source, of any feature level, that shares this one's output and timeout. */
+  /**
+   * A session with a source, which need not be a node, that shares this one's output and timeout.
+   */
   public CommandSession to(List<String> endpoints, Identity identity, ApiRefusals refusals) {
     return new CommandSession(this, endpoints, identity, refusals);
   }

@@ -18,6 +18,9 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
   /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
   private static final String DISK_FULL = "disk-full";
 
+  /** It may strike after the commit, and a retry would only repeat it. */
+  private static final String DEFECT = "internal-fault";
+
   @Override
   public boolean repeatsRounds() {
     return true;
@@ -30,6 +33,9 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
 
   @Override
   public void requireSuccess(ApiRequest request, ApiResponse reply, boolean named) {
+    if (request.writes() && reply.error().equals(DEFECT)) {
+      throw UnavailableMessage.unknown(request, "\n  " + reply.endpoint() + ": " + DEFECT);
+    }
     if (!reply.ok() && !reply.diverged()) {
       throw reply.error().equals(DISK_FULL)
           ? UnavailableMessage.diskFull(request, reply)

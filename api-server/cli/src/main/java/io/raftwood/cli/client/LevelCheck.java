@@ -29,9 +29,6 @@ final class LevelCheck {
   private static final String LEVEL = "raftwood_feature_level";
   private static final String NEWEST = "raftwood_feature_level_newest";
 
-  /** The statuses of a server without metrics, or of a proxy that hides them. */
-  private static final Set<Integer> HIDDEN = Set.of(403, 404);
-
   private final Set<String> passed = ConcurrentHashMap.newKeySet();
   private volatile boolean settled;
 
@@ -61,20 +58,37 @@ final class LevelCheck {
    *
    * @return the response of a node that is unavailable, and so must get no write
    * @throws CommandFailedException if the cluster's level is too low
+   * @throws ForeignResponseException if a proxy reaches no node
    */
-  Optional<ApiResponse> require(String endpoint, Node node) throws IOException {
+  Optional<ApiResponse> beforeWrite(String endpoint, Node node) throws IOException {
     if (settled || passed.contains(endpoint)) {
       return Optional.empty();
     }
-    ApiResponse metrics = node.get("/metrics");
-    if (HIDDEN.contains(metrics.status())) {
+    try {
+      ApiResponse metrics = node.get("/metrics");
+      if (gauge(metrics, LEVEL).orElse(0) >= FeatureLevel.OLDEST_SERVED) {
+        settled = true;
+      } else if (!passed.contains(endpoint)) {
+        requireHighEnough(endpoint, node, metrics);
+      }
+      return Optional.of(metrics).filter(it -> it.status() == HttpURLConnection.HTTP_UNAVAILABLE);
+    } catch (ForeignResponseException e) {
+      if (e.isTransient()) {
+        throw e.beforeSending();
+      }
+      // A proxy hides the metrics, or serves its own.
       passed.add(endpoint);
-    } else if (gauge(metrics, LEVEL).orElse(0) >= FeatureLevel.OLDEST_SERVED) {
-      settled = true;
-    } else if (!passed.contains(endpoint)) {
-      requireHighEnough(endpoint, node, metrics);
+      return Optional.empty();
     }
-    return Optional.of(metrics).filter(it -> it.status() == HttpURLConnection.HTTP_UNAVAILABLE);
+  }
+
+  /** The same check once the node has answered a read, which stands if the check gets no answer. */
+  void afterRead(String endpoint, Node node) throws IOException {
+    try {
+      beforeWrite(endpoint, node);
+    } catch (ForeignResponseException e) {
+      // The next request checks again.
+    }
   }
 
   private static void requireHighEnough(String endpoint, Node node, ApiResponse metrics)

@@ -25,7 +25,8 @@ import java.util.function.Function;
  * Sends requests to given nodes, without retries. It uses {@link HttpURLConnection}: the JDK's
  * newer client takes half a second and more to set up, many times what a command needs. A request
  * to a cluster that fails the {@link LevelCheck} throws {@link
- * io.raftwood.cli.command.CommandFailedException}. Thread-safe.
+ * io.raftwood.cli.command.CommandFailedException}. A response that is not a node's counts as none.
+ * Thread-safe.
  */
 public final class NodeClient {
   private static final int CONNECT_MILLIS = 2000;
@@ -33,24 +34,34 @@ public final class NodeClient {
 
   private final Identity identity;
   private final LevelCheck check;
+  private final boolean onlyNodes;
 
   public NodeClient(Identity identity) {
-    this(identity, new LevelCheck());
+    this(identity, new LevelCheck(), /* onlyNodes= */ true);
   }
 
   /** A client for health probes: without credentials, for any feature level. */
   public NodeClient() {
-    this(new Identity(Optional.empty(), Encryption.none()), LevelCheck.none());
+    this(
+        new Identity(Optional.empty(), Encryption.none()),
+        LevelCheck.none(),
+        /* onlyNodes= */ true);
   }
 
-  private NodeClient(Identity identity, LevelCheck check) {
+  private NodeClient(Identity identity, LevelCheck check, boolean onlyNodes) {
     this.identity = identity;
     this.check = check;
+    this.onlyNodes = onlyNodes;
+  }
+
+  /** A client of hustdb or a compatible server, which has no feature level and echoes nothing. */
+  static NodeClient ofAnyServer(Identity identity) {
+    return new NodeClient(identity, LevelCheck.none(), /* onlyNodes= */ false);
   }
 
   /** A client like this one that refuses no cluster for its feature level. */
   public NodeClient ofAnyLevel() {
-    return new NodeClient(identity, LevelCheck.none());
+    return new NodeClient(identity, LevelCheck.none(), onlyNodes);
   }
 
   public Identity identity() {
@@ -68,21 +79,22 @@ public final class NodeClient {
    * @param endpoint a {@link NodeUrl}
    * @param limit the read timeout
    * @throws NotSentException if the request did not reach the node
-   * @throws IOException if the response is missing or incomplete: the outcome is unknown
+   * @throws IOException if the response is missing, incomplete or not a node's: the outcome is
+   *     unknown
    */
   public ApiResponse send(String endpoint, ApiRequest request, Duration limit) throws IOException {
     if (request.hasBody()) {
-      Optional<ApiResponse> unavailable = checkLevel(endpoint, limit);
+      Optional<ApiResponse> unavailable = check.beforeWrite(endpoint, prober(endpoint, limit));
       return unavailable.isPresent() ? unavailable.get() : unchecked(endpoint, request, limit);
     }
     // A read does no harm, and its response may spare the check a request.
     ApiResponse response = unchecked(endpoint, request, limit);
-    checkLevel(endpoint, limit);
+    check.afterRead(endpoint, prober(endpoint, limit));
     return response;
   }
 
-  private Optional<ApiResponse> checkLevel(String endpoint, Duration limit) throws IOException {
-    return check.require(endpoint, uri -> unchecked(endpoint, ApiRequest.of("GET", uri), limit));
+  private LevelCheck.Node prober(String endpoint, Duration limit) {
+    return uri -> unchecked(endpoint, ApiRequest.of("GET", uri), limit);
   }
 
   private ApiResponse unchecked(String endpoint, ApiRequest request, Duration limit)
@@ -121,7 +133,7 @@ public final class NodeClient {
         connection.getResponseCode() != HttpURLConnection.HTTP_OK
             || connection.getHeaderField("Error") != null;
     try {
-      checkLevel(endpoint, silence);
+      check.afterRead(endpoint, prober(endpoint, silence));
       if (refused) {
         return Optional.of(reply(endpoint, connection));
       }
@@ -171,23 +183,29 @@ public final class NodeClient {
 
   private HttpURLConnection beginOnce(String endpoint, ApiRequest request, Duration limit)
       throws IOException {
-    HttpURLConnection connection = connect(endpoint, request, limit);
+    String id = RequestEcho.newId();
+    HttpURLConnection connection = connect(endpoint, request, id, limit);
     if (request.hasBody()) {
       try (OutputStream out = connection.getOutputStream()) {
         out.write(request.body().unsafeArray());
       }
     }
-    if (connection.getResponseCode() < 0) {
+    int status = connection.getResponseCode();
+    if (status < 0) {
       throw new IOException("the response is not HTTP");
     }
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
       throw new NotSentException(TlsFailure.wanted(endpoint));
     }
+    if (onlyNodes && !RequestEcho.isFromNode(connection, status, id, request.path())) {
+      connection.disconnect();
+      throw new ForeignResponseException(status);
+    }
     check.heard(endpoint, number(header(connection, LevelCheck.HEADER)).orElse(0));
     return connection;
   }
 
-  private HttpURLConnection connect(String endpoint, ApiRequest request, Duration limit)
+  private HttpURLConnection connect(String endpoint, ApiRequest request, String id, Duration limit)
       throws IOException {
     var url = URI.create(NodeUrl.of(endpoint, request.uri())).toURL();
     HttpURLConnection connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
@@ -200,6 +218,7 @@ public final class NodeClient {
     connection.setUseCaches(false);
     connection.setRequestMethod(request.method());
     connection.setRequestProperty(LevelCheck.HEADER, "?");
+    connection.setRequestProperty(RequestEcho.HEADER, id);
     identity
         .authorization()
         .ifPresent(header -> connection.setRequestProperty("Authorization", header));
@@ -231,6 +250,10 @@ public final class NodeClient {
       byte[] bytes = in.readNBytes(BODY_MAX);
       if (in.read() >= 0) {
         throw new IOException("the response is longer than " + BODY_MAX + " bytes");
+      }
+      // Older JDKs end the stream without an error.
+      if (bytes.length < connection.getContentLengthLong()) {
+        throw new IOException("the response broke off");
       }
       return Bytes.wrap(bytes);
     }

@@ -115,7 +115,7 @@ public final class ResponseStream {
       }
       return reply.error();
     } catch (IOException e) {
-      reachable |= !(e instanceof NotSentException);
+      reachable |= Attempts.isReachable(e);
       return NodeClient.reason(e);
     }
   }

@@ -39,9 +39,15 @@ final class UnavailableMessage {
     return CommandFailedException.advised(
         ExitCode.UNKNOWN,
         request.target().text() + ": the write may have taken effect, or may still:" + reasons,
-        "retry within ten minutes with --idempotency-key "
-            + request.idempotencyKey().orElse("")
-            + " to apply it exactly once, or check with '"
+        request
+                .idempotencyKey()
+                .map(
+                    key ->
+                        "retry within ten minutes with --idempotency-key "
+                            + key
+                            + " to apply it exactly once, or ")
+                .orElse("")
+            + "check with '"
             + request.target().reading()
             + "'; "
             + CHECK);

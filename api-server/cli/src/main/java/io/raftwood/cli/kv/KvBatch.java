@@ -146,7 +146,7 @@ final class KvBatch implements Callable<Integer> {
   }
 
   private void send(CommandSession session) {
-    ApiRequest request = ApiRequest.read("/batch", KvTarget.CLUSTER);
+    ApiRequest request = ApiRequest.read("/batch", KvTarget.CLUSTER).writing();
     ApiRequest whole = atomic ? request.with("atomic", "true") : request;
     ApiResponse reply = session.send(whole.withBody(Bytes.utf8(part.toString())));
     reply

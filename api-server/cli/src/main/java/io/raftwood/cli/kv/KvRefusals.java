@@ -88,8 +88,6 @@ final class KvRefusals implements ApiRefusals {
         return "not available until the whole cluster is upgraded: " + detail;
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
-      case "":
-        return ApiRefusals.strangeServer(reply);
       default:
         return ApiRefusals.unexplained(request, reply);
     }

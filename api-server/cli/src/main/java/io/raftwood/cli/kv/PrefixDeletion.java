@@ -75,7 +75,7 @@ final class PrefixDeletion {
       line.base64(field, record.name()).put("idempotency-key", run + "-" + sent);
       calls.append(line).append('\n');
     }
-    ApiRequest batch = ApiRequest.read("/batch", selection.target());
+    ApiRequest batch = ApiRequest.read("/batch", selection.target()).writing();
     ApiResponse reply = session.send(batch.withBody(Bytes.utf8(calls.toString())));
     reply.text().lines().map(JSON::parseObject).forEach(this::count);
   }

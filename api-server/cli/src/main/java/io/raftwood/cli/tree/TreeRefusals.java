@@ -61,8 +61,6 @@ final class TreeRefusals implements ApiRefusals {
         return "it is too long for the node (http.body-max)";
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
-      case "":
-        return ApiRefusals.strangeServer(reply);
       default:
         return ApiRefusals.unexplained(request, reply);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockNode;
 import io.raftwood.cli.client.ClusterStatus;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,7 +109,7 @@ class AdminCommandTest {
     assertThat(run.err())
         .contains("no node could serve the request; retry")
         .contains("127.0.0.1:" + unused + ": ")
-        .contains(endpoint + ": HTTP 503 no leader");
+        .contains(endpoint + ": HTTP 503 no-quorum no leader");
   }
 
   @Test
@@ -147,7 +148,8 @@ class AdminCommandTest {
   void checkPollsOneJobUntilItHasTheResult() {
     String running = "{\"pending\":[{\"group\":\"data-0\",\"node\":\"n2\",\"bytes\":3145728}]}";
     List<String> queries = new CopyOnWriteArrayList<>();
-    server.createContext(
+    MockNode.serve(
+        server,
         "/admin/check",
         exchange -> {
           queries.add(exchange.getRequestURI().getQuery());
@@ -192,11 +194,15 @@ class AdminCommandTest {
   }
 
   private void respond(String path, String method, int status, String body) {
-    server.createContext(
+    MockNode.serve(
+        server,
         path,
         exchange -> {
           byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
           boolean right = exchange.getRequestMethod().equals(method);
+          if (status == 503) {
+            exchange.getResponseHeaders().set("Error", "no-quorum");
+          }
           exchange.sendResponseHeaders(right ? status : 405, bytes.length);
           try (OutputStream out = exchange.getResponseBody()) {
             out.write(bytes);

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,7 +101,8 @@ class AdminFailoverTest {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     String endpoint = "127.0.0.1:" + server.getAddress().getPort();
-    server.createContext(
+    MockNode.serve(
+        server,
         "/",
         exchange -> {
           if (exchange.getRequestMethod().equals("POST")) {

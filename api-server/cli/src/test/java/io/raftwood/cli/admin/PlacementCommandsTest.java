@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.MockNode;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.tls.PemFile;
 import java.io.IOException;
@@ -53,7 +54,8 @@ class PlacementCommandsTest {
   @BeforeEach
   void startServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    MockNode.serve(
+        server,
         "/",
         exchange -> {
           String body =

@@ -11,6 +11,7 @@ import io.raftwood.backup.HistoryViews;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.MockNode;
 import io.raftwood.raft.RecoveryWindow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ class BackupSaveTest {
     for (String name : List.of("n0", "n1")) {
       HttpServer node =
           HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-      node.createContext("/", exchange -> respond(name, exchange));
+      MockNode.serve(node, "/", exchange -> respond(name, exchange));
       MockLevel.serve(node);
       node.start();
       nodes.add(node);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.MockNode;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
@@ -29,7 +30,8 @@ class ApiClientTest {
     List<String> seen = new CopyOnWriteArrayList<>();
     InetAddress here = InetAddress.getByName("127.0.0.1");
     HttpServer node = HttpServer.create(new InetSocketAddress(here, 0), 0);
-    node.createContext(
+    MockNode.serve(
+        node,
         "/",
         exchange -> {
           seen.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());

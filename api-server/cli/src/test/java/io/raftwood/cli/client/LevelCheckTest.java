@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.MockNode;
 import io.raftwood.cli.backup.BackupRefusals;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.server.http.TestServer;
@@ -169,7 +170,8 @@ class LevelCheckTest {
       throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-    server.createContext(
+    MockNode.serve(
+        server,
         "/",
         exchange -> {
           String path = exchange.getRequestURI().getPath();

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.MockLevel;
+import io.raftwood.cli.MockNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -102,10 +103,7 @@ class KvRetryTest {
   }
 
   @Test
-  void aStrangeServerIsToldFromANode() throws IOException {
-    CliRun run = put(responding(404, ""));
-    assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("is it a Raftwood node?");
+  void aListingOfAnotherFormIsAFailure() throws IOException {
     CliRun list = CliRun.of("kv", "keys", "-e", start(exchange -> reply(exchange, 200, "")));
     assertThat(list.exitCode()).isEqualTo(1);
     assertThat(list.err()).contains("unexpected response");
@@ -151,7 +149,8 @@ class KvRetryTest {
   private String start(java.util.function.Consumer<HttpExchange> response) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-    server.createContext(
+    MockNode.serve(
+        server,
         "/",
         exchange -> {
           seen.add(

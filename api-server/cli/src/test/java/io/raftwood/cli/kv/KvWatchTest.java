@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -187,13 +188,15 @@ class KvWatchTest {
       throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    MockNode.serve(
+        server,
         "/livez",
         exchange -> {
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
-    server.createContext(
+    MockNode.serve(
+        server,
         "/watch",
         exchange -> {
           forms.add(

@@ -84,6 +84,8 @@ final class RepeatingProxy implements AutoCloseable {
   }
 
   private static void respond(HttpExchange call, int code, String body) throws IOException {
+    call.getResponseHeaders()
+        .set("X-Request-Id", call.getRequestHeaders().getFirst("X-Request-Id"));
     // The server would otherwise wait for an acknowledgement between the head and the body.
     call.getResponseHeaders().set("Connection", "close");
     call.sendResponseHeaders(code, body.isEmpty() ? -1 : body.length());

@@ -91,6 +91,20 @@ class ConsoleInBrowserIT {
     assertThat(browser.await("window.said[1]")).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {200, 502})
+  void aProxysPageLeavesTheOutcomeOfAChangeUnknown(int status) {
+    open("");
+    browser.await("document.querySelector('h1.verdict')");
+    browser.run(
+        """
+        window.fetch = async () => new Response('Please sign in', {status: %d});
+        import('/console/api.js').then(api => api.ask({method: 'POST', path: '/del'}))
+          .then(() => window.said = 'done', error => window.said = error.message)"""
+            .formatted(status));
+    assertThat(browser.await("window.said")).contains("not from a node", "outcome is unknown");
+  }
+
   @Test
   void aValueIsFoundAndChangedUnlessSomebodyElseChangedIt() {
     server.store.record(KEY, Bytes.utf8("Ada"), 7);

@@ -3,6 +3,7 @@ package io.raftwood.server.http.call;
 import io.raftwood.server.client.Failure;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.HttpString;
+import java.util.regex.Pattern;
 
 /**
  * The ID of a request in its response, the log and the slow log: the client's, or else one
@@ -12,7 +13,7 @@ public final class RequestId {
   /** The header that carries the ID, in requests and responses. */
   public static final HttpString HEADER = HttpString.tryFromString("X-Request-Id");
 
-  private static final String FORM = "[A-Za-z0-9._:-]{1,64}";
+  private static final Pattern FORM = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
 
   private final String given;
   private String made = "";
@@ -24,7 +25,7 @@ public final class RequestId {
   /** The ID of a request with {@code headers}; a malformed one counts as absent. */
   public static RequestId of(HeaderMap headers) {
     String value = headers.getFirst(HEADER);
-    return new RequestId(value != null && value.matches(FORM) ? value : "");
+    return new RequestId(value != null && FORM.matcher(value).matches() ? value : "");
   }
 
   /** Whether the client supplied the ID. */

@@ -46,7 +46,7 @@ export class Refusal extends Error {
    * @param {boolean} changes whether the request was to change something
    */
   constructor(status, error, changes) {
-    super(explained(status, error) + (changes && UNCHANGED.has(error) ? ' Nothing was changed.' : ''));
+    super(explained(error) + (changes && UNCHANGED.has(error) ? ' Nothing was changed.' : ''));
     this.status = status;
     this.error = error;
   }
@@ -72,11 +72,8 @@ const REASONS = {
 /** Refusals after which a change is known not to take effect. */
 const UNCHANGED = new Set(['no-quorum', 'overloaded', 'disk-full', 'not-ready']);
 
-/**
- * @param {number} status
- * @param {string} error
- */
-function explained(status, error) {
+/** @param {string} error */
+function explained(error) {
   const [word = '', ...rest] = error.split(':');
   const detail = rest.join(':');
   if (word === 'unknown-host') {
@@ -91,7 +88,7 @@ function explained(status, error) {
   if (word === 'password-delayed') {
     return `Too many wrong passwords. Wait ${detail}.`;
   }
-  return REASONS[word] ?? (error ? `Request rejected: ${error}` : `The node responded with status ${status}.`);
+  return REASONS[word] ?? `Request rejected: ${error}`;
 }
 
 /**
@@ -104,6 +101,23 @@ export function target({ path, query = {} }) {
     value === undefined || value === '' ? [] : [`${name}=${quoted(String(value))}`],
   );
   return path + (pairs.length ? '?' + pairs.join('&') : '');
+}
+
+/** The types of streamed responses. A node of release 1.3.0 sends them without the echo. */
+const STREAMS = new Set(['application/x-ndjson', 'application/octet-stream']);
+
+/**
+ * Whether a node has sent `answer` to the request with `id`, and not a proxy or a sign-in page.
+ *
+ * @param {Response} answer
+ * @param {string} id
+ */
+function isFromNode({ ok, headers }, id) {
+  if (!ok) {
+    return headers.has('Error');
+  }
+  const echo = headers.get('X-Request-Id');
+  return echo === null ? STREAMS.has(headers.get('Content-Type') ?? '') : echo === id;
 }
 
 /**
@@ -119,17 +133,22 @@ export async function ask(request) {
   if (type) {
     headers['Content-Type'] = type;
   }
+  const id = Array.from(crypto.getRandomValues(new Uint32Array(4))).join('-');
+  headers['X-Request-Id'] = id;
   if (changes && !request.unkeyed) {
-    headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4))).join('-');
+    headers['Idempotency-Key'] = id;
   }
+  const unknown = changes ? ' ' + REASONS['outcome-unknown'] : '';
   /** @type {Response} */
   let answer;
   try {
     // Without credentials the browser adds none by itself, and never asks for a password.
     answer = await fetch(target(request), { method, headers, body, signal, credentials: 'omit' });
   } catch (error) {
-    const unknown = changes ? ' ' + REASONS['outcome-unknown'] : '';
     throw signal?.aborted ? error : new Error('The node is not responding.' + unknown);
+  }
+  if (!isFromNode(answer, id)) {
+    throw new Error(`A response with status ${answer.status} came, but not from a node.` + unknown);
   }
   if (!answer.ok) {
     throw new Refusal(answer.status, answer.headers.get('Error') ?? '', changes);
