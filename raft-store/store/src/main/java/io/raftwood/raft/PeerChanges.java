@@ -21,6 +21,9 @@ public interface PeerChanges {
   /** Makes the voter {@code peer} the leader of {@code group}, now and whenever it can be. */
   CompletableFuture<Outcome> lead(String group, PeerId peer);
 
+  /** Like {@link #lead}, with the voter that is fittest to succeed {@code leader}. */
+  CompletableFuture<Outcome> handOver(String group, PeerId leader);
+
   /** The outcome of a change. */
   sealed interface Outcome {
     /**

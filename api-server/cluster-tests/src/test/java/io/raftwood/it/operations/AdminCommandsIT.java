@@ -42,8 +42,8 @@ class AdminCommandsIT {
       movesLeaders();
       changesNodes();
       refuses();
-      new JRaftCommands(cluster, "data-1").check();
       runsTheShell();
+      new JRaftCommands(cluster, "data-1").check();
     }
   }
 

@@ -2,8 +2,10 @@ package io.raftwood.membership.placement;
 
 import io.raftwood.raft.PeerId;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -66,6 +68,20 @@ public record GroupObservation(
    */
   boolean canTakeOver(PeerId peer) {
     return !peer.equals(leader) && actual.voters().contains(peer) && caughtUp(peer, 0);
+  }
+
+  /**
+   * The running voter among {@code wanted} that should lead instead of {@code former}: preferably
+   * one with free disk space, without lag and warm, and of those the first.
+   */
+  Optional<PeerId> successor(PeerId former, List<PeerId> wanted) {
+    return wanted.stream()
+        .filter(peer -> !peer.equals(former) && actual.voters().contains(peer) && live(peer))
+        .min(
+            Comparator.<PeerId, Boolean>comparing(full::contains)
+                .thenComparing(peer -> !caughtUp(peer, 0))
+                .thenComparing(warming::contains)
+                .thenComparing(wanted::indexOf));
   }
 
   /** Whether a majority of {@code voters} runs. */

@@ -76,16 +76,26 @@ public final class PeerChangeRequests implements PeerChanges {
 
   @Override
   public CompletableFuture<Outcome> lead(String group, PeerId peer) {
+    return onMap(group, (map, record) -> transfer(map, record, peer));
+  }
+
+  @Override
+  public CompletableFuture<Outcome> handOver(String group, PeerId leader) {
     return onMap(
         group,
-        (map, record) -> {
-          String node = node(map, group, peer);
-          return executed(
-              new NodeChange.Lead(group, node),
-              peers(map, record),
-              group,
-              () -> leads(group, node));
-        });
+        (map, record) ->
+            groups
+                .observe(map, group)
+                .flatMap(seen -> seen.successor(leader, peers(map, record)))
+                .map(successor -> transfer(map, record, successor))
+                .orElseGet(() -> refused("no other voter of " + group + " is up")));
+  }
+
+  private CompletableFuture<Outcome> transfer(ClusterMap map, GroupRecord record, PeerId peer) {
+    String group = record.name();
+    String node = node(map, group, peer);
+    return executed(
+        new NodeChange.Lead(group, node), peers(map, record), group, () -> leads(group, node));
   }
 
   private boolean leads(String group, String node) {
@@ -107,7 +117,8 @@ public final class PeerChangeRequests implements PeerChanges {
     return onMap(
         group,
         (map, record) -> {
-          List<String> nodes = named.stream().map(peer -> node(map, group, peer)).toList();
+          List<String> nodes =
+              named.stream().map(peer -> node(map, group, peer)).distinct().toList();
           List<String> voters = choice.apply(record.voters(), nodes);
           return executed(
               new NodeChange.AssignVoters(group, voters, true),

@@ -18,8 +18,10 @@ import com.alipay.sofa.jraft.rpc.impl.cli.GetLeaderRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.cli.GetPeersRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.cli.SnapshotRequestProcessor;
 import io.raftwood.raft.PeerChanges;
+import io.raftwood.raft.PeerChanges.Outcome;
 import io.raftwood.raft.PeerId;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -33,6 +35,7 @@ final class CliRpc {
       "learners follow from the wanted placement: add a node, or place the group";
   private static final String RESET =
       "a majority lost for good is given up by 'raftwood admin unsafe-recover' only";
+  private static final int PARTS_WITH_PRIORITY = 4;
 
   private CliRpc() {}
 
@@ -46,7 +49,7 @@ final class CliRpc {
             AddPeerRequest.class,
             executor,
             AddPeerResponse.getDefaultInstance(),
-            request -> changes.add(group(request.getGroupId()), PeerId.parse(request.getPeerId())),
+            request -> changes.add(group(request.getGroupId()), peer(request.getPeerId())),
             done ->
                 AddPeerResponse.newBuilder()
                     .addAllOldPeers(texts(done.before()))
@@ -57,8 +60,7 @@ final class CliRpc {
             RemovePeerRequest.class,
             executor,
             RemovePeerResponse.getDefaultInstance(),
-            request ->
-                changes.remove(group(request.getGroupId()), PeerId.parse(request.getPeerId())),
+            request -> changes.remove(group(request.getGroupId()), peer(request.getPeerId())),
             done ->
                 RemovePeerResponse.newBuilder()
                     .addAllOldPeers(texts(done.before()))
@@ -72,7 +74,7 @@ final class CliRpc {
             request ->
                 changes.change(
                     group(request.getGroupId()),
-                    request.getNewPeersList().stream().map(PeerId::parse).toList()),
+                    request.getNewPeersList().stream().map(CliRpc::peer).toList()),
             done ->
                 ChangePeersResponse.newBuilder()
                     .addAllOldPeers(texts(done.before()))
@@ -83,9 +85,28 @@ final class CliRpc {
             TransferLeaderRequest.class,
             executor,
             ErrorResponse.getDefaultInstance(),
-            request -> changes.lead(group(request.getGroupId()), PeerId.parse(request.getPeerId())),
+            request -> transfer(changes, request),
             done -> ErrorResponse.newBuilder().setErrorCode(0).build()));
     refuse(server, executor);
+  }
+
+  /** JRaft's client names no peer if any will do. */
+  private static CompletableFuture<Outcome> transfer(
+      PeerChanges changes, TransferLeaderRequest request) {
+    String group = group(request.getGroupId());
+    return request.hasPeerId()
+        ? changes.lead(group, peer(request.getPeerId()))
+        : changes.handOver(group, peer(request.getLeaderId()));
+  }
+
+  private static PeerId peer(String text) {
+    // JRaft's fourth part is an election priority, which the preferred leader would override.
+    if (text.split(":", -1).length == PARTS_WITH_PRIORITY) {
+      throw new IllegalArgumentException(
+          text
+              + " has an election priority; instead, name the preferred leader first in changePeers");
+    }
+    return PeerId.parse(text);
   }
 
   private static void refuse(RpcServer server, Executor executor) {
