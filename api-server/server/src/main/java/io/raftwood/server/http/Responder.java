@@ -7,6 +7,7 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.OutcomeRow;
 import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestId;
 import io.raftwood.server.http.call.TreeEnvelope;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;
@@ -86,6 +87,10 @@ public final class Responder {
     HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType);
     headers.put(ACCEL_BUFFERING, "no");
+    RequestId id = RequestId.of(exchange.getRequestHeaders());
+    if (id.isGiven()) {
+      headers.put(RequestId.HEADER, id.text());
+    }
     return exchange.getResponseChannel();
   }
 

@@ -53,6 +53,16 @@ class SlowLogEndpointTest {
   }
 
   @Test
+  void streamEchoesTheIdAndIsNotCached() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings());
+        WatchClient stream = new WatchClient(server, "/watch?key=a", ID + ": mine")) {
+      assertThat(stream.header("Transfer-Encoding")).isEqualTo("chunked");
+      assertThat(stream.header(ID)).isEqualTo("mine");
+      assertThat(stream.header("Cache-Control")).isEqualTo("no-store");
+    }
+  }
+
+  @Test
   void defectIsAnsweredWithAnId() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       server.store.failWith(new IllegalStateException("this log is expected"));
