@@ -41,7 +41,7 @@ ask(
     {"call": "get", "key": "example:no-such-key"},
 )
 ask(
-    "as one",
+    "all or nothing",
     f"{n3}/batch?atomic=true",
     {"call": "put", "key": one, "val": "three", "ver": 1},
     {"call": "put", "key": one, "val": "four", "ver": 1},

@@ -28,7 +28,7 @@ ask 'read, from another node' "$n2/batch" <<'END'
 {"call":"hget","tb":"example_batch","key":"stock"}
 {"call":"get","key":"example:no-such-key"}
 END
-ask 'as one' "$n3/batch?atomic=true" <<'END'
+ask 'all or nothing' "$n3/batch?atomic=true" <<'END'
 {"call":"put","key":"example:batch-1","val":"three","ver":1}
 {"call":"put","key":"example:batch-1","val":"four","ver":1}
 END

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Sha256;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.RequestOptions;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The {@link RestoreStore} that partitions items by slot and sends them to their groups. */
@@ -126,7 +128,10 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     RequestOptions planned = options.plannedAt(client.slotEpoch());
 
     Optional<Bytes> key =
-        options.idempotencyKey().map(given -> chunk.several ? underRule(given) : given);
+        options
+            .idempotencyKey()
+            .map(
+                given -> ofPart(given, chunk.several ? this::underRule : UnaryOperator.identity()));
     Archive archive = archive(chunk.family);
     Map<String, List<List<Bytes>>> byGroup =
         units.stream()
@@ -141,6 +146,12 @@ public final class ReplicatedRestoreStore implements RestoreStore {
         byGroup.entrySet().stream()
             .map(part -> inTurn(part.getKey(), chunk, part.getValue(), key, planned))
             .toList());
+  }
+
+  private static Bytes ofPart(Bytes key, UnaryOperator<Bytes> naming) {
+    return ClientKey.of(Optional.of(key))
+        .map(bound -> bound.ofPart(naming).encode())
+        .orElseGet(() -> naming.apply(key));
   }
 
   /**

@@ -98,6 +98,8 @@ public enum Feature {
   /** Libraries of functions: {@code FUNCTION} and {@code FCALL}. */
   FUNCTIONS(9),
 
+  /** Nodes bind idempotency keys to their user and request, and send bundles that roll back. */
+  SAFE_BATCHES_AND_KEYS(10),
   /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */
   EXACT_JSON(10);
 

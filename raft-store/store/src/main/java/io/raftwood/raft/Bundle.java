@@ -51,9 +51,18 @@ public interface Bundle {
 
   /**
    * Why the commands cannot all share one log position; empty if they can. After this call they
-   * fail with {@code SlotsMovedException} rather than go to two groups, and this then says why.
+   * fail with {@code SlotsMovedException} rather than go to two groups, and this then says why. And
+   * from feature level 10 they take effect all or none.
    */
   Optional<String> split();
+
+  /**
+   * Whether the commands were rolled back; known once their futures have completed. The one that
+   * failed has its own outcome, and the others a {@code RolledBackException}.
+   */
+  default boolean isRolledBack() {
+    return false;
+  }
 
   /** Sends everything; nothing is added afterwards. */
   void send();

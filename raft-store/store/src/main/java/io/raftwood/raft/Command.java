@@ -8,13 +8,14 @@ import java.util.Optional;
  * An encoded write, to be proposed to a group.
  *
  * @param family the state machine's tag, 0..255; 0 is the kernel's own (barrier), 255 a bundle
- * @param idempotencyKey 1..128 bytes chosen by the client: a second command with the same key
- *     within ten minutes of replicated time is not applied again but gets the first one's result
+ * @param idempotencyKey 1..128 plain bytes, or a {@link ClientKey}: a second command with the same
+ *     key within ten minutes of replicated time is not applied again but gets the first one's
+ *     result
  * @param payload the command, encoded by its family's codec
  * @param slotEpoch the group's {@link Ownership#epoch} by which it was routed
  */
 public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload, int slotEpoch) {
-  /** Longest idempotency key, in bytes. */
+  /** Longest plain idempotency key, in bytes. */
   public static final int IDEMPOTENCY_KEY_BYTES_MAX = 128;
 
   /** The kind of the commands that a leader keeps in their order of arrival, whatever they cost. */
@@ -26,11 +27,16 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload,
     }
     idempotencyKey.ifPresent(
         key -> {
-          if (key.isEmpty() || key.length() > IDEMPOTENCY_KEY_BYTES_MAX) {
+          if (key.isEmpty() || isTooLong(key)) {
             throw new IllegalArgumentException(
                 "an idempotency key has 1.." + IDEMPOTENCY_KEY_BYTES_MAX + " bytes");
           }
         });
+  }
+
+  /** Whether {@code key} is longer than a plain key, and no {@link ClientKey}. */
+  public static boolean isTooLong(Bytes key) {
+    return key.length() > IDEMPOTENCY_KEY_BYTES_MAX && !ClientKey.isOne(key);
   }
 
   /** A command that has not been routed yet. */

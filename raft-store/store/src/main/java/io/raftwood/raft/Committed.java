@@ -20,4 +20,10 @@ public record Committed(Bytes result, long index) {
 
   /** The result of a command that was routed by another slot epoch, and so not applied. */
   public static final Bytes MOVED = Bytes.of(0xff, 2);
+
+  /** The result of a command whose {@link ClientKey} belongs to another request of its user. */
+  public static final Bytes KEY_REUSED = Bytes.of(0xff, 3);
+
+  /** Within the result of an atomic bundle: the command has no effect, because another failed. */
+  public static final Bytes ROLLED_BACK = Bytes.of(0xff, 4);
 }

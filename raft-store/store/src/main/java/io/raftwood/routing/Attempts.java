@@ -10,10 +10,12 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.KeyReusedException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.RolledBackException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.Optional;
@@ -87,6 +89,11 @@ abstract class Attempts {
     return Duration.ZERO;
   }
 
+  /** Readies the request for the next attempt; false if the feature level is not known yet. */
+  boolean prepare() {
+    return true;
+  }
+
   /** Whether the next attempt may ask {@code group}. */
   boolean mayFollowTo(String group) {
     return true;
@@ -144,6 +151,10 @@ abstract class Attempts {
     Optional<String> group = route();
     if (group.isEmpty()) {
       retry(router.noGroup());
+      return;
+    }
+    if (!prepare()) {
+      retry(new GroupUnavailableException("this node does not know the feature level yet"));
       return;
     }
     if (!mayFollowTo(group.get())) {
@@ -229,6 +240,10 @@ abstract class Attempts {
     } else if (reply.value().equals(Committed.FORGOTTEN)) {
       result.completeExceptionally(
           new OutcomeUnknownException("the reply was lost, and is too long to be repeated"));
+    } else if (reply.value().equals(Committed.KEY_REUSED)) {
+      result.completeExceptionally(new KeyReusedException());
+    } else if (reply.value().equals(Committed.ROLLED_BACK)) {
+      result.completeExceptionally(new RolledBackException());
     } else {
       result.complete(reply);
     }

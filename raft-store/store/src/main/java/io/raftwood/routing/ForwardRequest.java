@@ -127,7 +127,7 @@ sealed interface ForwardRequest {
   private static Command readCommand(ByteReader reader) {
     int family = reader.u8();
     Bytes key = reader.sized();
-    if (key.length() > Command.IDEMPOTENCY_KEY_BYTES_MAX) {
+    if (Command.isTooLong(key)) {
       throw new MalformedBytesException("idempotency key of " + key.length() + " bytes");
     }
     return new Command(family, key.isEmpty() ? Optional.empty() : Optional.of(key), reader.rest());

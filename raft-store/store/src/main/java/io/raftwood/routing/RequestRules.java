@@ -17,6 +17,14 @@ public interface RequestRules {
     return Optional.empty();
   }
 
+  /**
+   * {@code command} in the form that all nodes can read; empty while this node does not know which
+   * that is.
+   */
+  default Optional<Command> readable(Command command) {
+    return Optional.of(command);
+  }
+
   /** Why {@code query} must not be sent to any node now. */
   default Optional<ReplicationException> refusal(Query query) {
     return Optional.empty();

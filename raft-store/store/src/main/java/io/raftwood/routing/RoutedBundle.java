@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -62,11 +61,18 @@ final class RoutedBundle implements Bundle {
   /** By group, the kind that all its commands have, if there is one; see {@link #orderNext}. */
   private final Map<String, Optional<Object>> kinds = new HashMap<>();
 
-  /** Why a split has made an atomic bundle fail; shared with the bundles that repeat it. */
-  private final AtomicReference<String> parted;
+  private final Fate fate;
 
   /** Whether a command was left out: none that was added later may overtake it. */
   private boolean stopped;
+
+  /** What has become of an atomic bundle; shared with the bundles that repeat it. */
+  private static final class Fate {
+    /** Why a split has made it fail. */
+    volatile Optional<String> parted = Optional.empty();
+
+    volatile boolean rolledBack;
+  }
 
   /** The fields that all queries of one message share. */
   private record Reading(String group, ReadConsistency consistency, boolean staleFallback) {}
@@ -80,12 +86,11 @@ final class RoutedBundle implements Bundle {
       CompletableFuture<Replicated<Bytes>> reply) {}
 
   RoutedBundle(RequestRouter router, Optional<RetryKeys> keys) {
-    this(router, keys, new AtomicReference<>());
+    this(router, keys, new Fate());
   }
 
-  private RoutedBundle(
-      RequestRouter router, Optional<RetryKeys> keys, AtomicReference<String> parted) {
-    this.parted = parted;
+  private RoutedBundle(RequestRouter router, Optional<RetryKeys> keys, Fate fate) {
+    this.fate = fate;
     this.router = router;
     this.keys = keys;
     this.slotEpoch = router.locator().slotEpoch();
@@ -174,7 +179,7 @@ final class RoutedBundle implements Bundle {
   @Override
   public Optional<String> split() {
     if (atomic && sent) {
-      return Optional.ofNullable(parted.get());
+      return fate.parted;
     }
     atomic = true;
     if (commands.containsKey(UNKNOWN)) {
@@ -193,6 +198,11 @@ final class RoutedBundle implements Bundle {
       }
     }
     return Optional.empty();
+  }
+
+  @Override
+  public boolean isRolledBack() {
+    return fate.rolledBack;
   }
 
   @Override
@@ -228,12 +238,12 @@ final class RoutedBundle implements Bundle {
   }
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
-    RoutedBundle again = new RoutedBundle(router, keys, parted);
+    RoutedBundle again = new RoutedBundle(router, keys, fate);
     again.counted = counted;
     writes.forEach(again::gatherCommand);
     reads.forEach(again::gatherQuery);
     if (atomic && again.split().isPresent()) {
-      again.split().ifPresent(parted::set);
+      fate.parted = again.split();
       SlotsMovedException apart = new SlotsMovedException("the batch's group");
       fail(writes, apart);
       fail(reads, apart);
@@ -289,8 +299,11 @@ final class RoutedBundle implements Bundle {
                     List.of());
                 return;
               }
+              fate.rolledBack = atomic && failure == null && BundleCodec.isRolledBack(done.value());
               Optional<List<Bytes>> some =
-                  failure == null ? beforeCrowded(part, done) : Optional.empty();
+                  failure == null && !fate.rolledBack
+                      ? beforeCrowded(part, done)
+                      : Optional.empty();
               some.ifPresent(results -> parts.addFirst(part.subList(results.size(), part.size())));
               // Send the next part before completing the replies.
               sendNext(parts);
@@ -310,8 +323,7 @@ final class RoutedBundle implements Bundle {
     }
     List<Bytes> results;
     try {
-      results =
-          part.size() == 1 ? List.of(done.value()) : BundleCodec.parts(done.value(), part.size());
+      results = isBare(part) ? List.of(done.value()) : BundleCodec.parts(done.value(), part.size());
     } catch (MalformedBytesException | OutOfMemoryError e) {
       return Optional.empty(); // settle reports it
     }
@@ -327,7 +339,7 @@ final class RoutedBundle implements Bundle {
   /** One retry key stands for the whole part, unless each of its commands has its own. */
   private CompletableFuture<Replicated<Bytes>> write(List<Asked<Command>> part) {
     Asked<Command> first = part.get(0);
-    Command command = together(part, BundleCodec::ofCommands);
+    Command command = together(part, atomic ? BundleCodec::atomic : BundleCodec::ofCommands);
     RequestOptions options = first.options().plannedAt(slotEpoch);
     if (keys.isEmpty() || part.stream().allMatch(one -> one.what().idempotencyKey().isPresent())) {
       return router.write(first.owner(), command, options);
@@ -357,16 +369,21 @@ final class RoutedBundle implements Bundle {
             });
   }
 
-  private static <T> T together(List<Asked<T>> part, Function<List<T>, T> bundle) {
-    return part.size() == 1
+  /** Whether it is sent without a bundle around it. Only a bundle's result tells of a rollback. */
+  private boolean isBare(List<?> part) {
+    return part.size() == 1 && !atomic;
+  }
+
+  private <T> T together(List<Asked<T>> part, Function<List<T>, T> bundle) {
+    return isBare(part)
         ? part.get(0).what()
         : bundle.apply(part.stream().map(Asked::what).toList());
   }
 
-  private static <T> void settle(List<Asked<T>> part, Replicated<Bytes> done, Throwable failure) {
+  private <T> void settle(List<Asked<T>> part, Replicated<Bytes> done, Throwable failure) {
     if (failure != null) {
       fail(part, ForwardService.known(failure));
-    } else if (part.size() == 1) {
+    } else if (isBare(part)) {
       part.get(0).reply().complete(done);
     } else {
       try {

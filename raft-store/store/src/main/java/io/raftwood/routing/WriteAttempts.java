@@ -17,6 +17,7 @@ import io.raftwood.raft.failure.ReplicationException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,8 +34,12 @@ final class WriteAttempts extends Attempts {
    */
   static final Duration APPLY_GRACE = Duration.ofMinutes(1);
 
-  private final Command command;
+  private Command command;
   private final boolean hasRetryKeys;
+
+  /** Whether a second copy is not applied again. */
+  private final boolean hasKeys;
+
   private volatile Optional<Doubt> doubt = Optional.empty();
 
   /** Where the command may have been proposed first. */
@@ -47,18 +52,28 @@ final class WriteAttempts extends Attempts {
       RequestOptions options) {
     super(router, owner, options);
     this.command = command;
-    this.hasRetryKeys = hasRetryKey(command) || allPartsHaveOne(command, options);
+    this.hasRetryKeys = allHave(command, options, key -> RetryKey.of(key).isPresent());
+    this.hasKeys = hasRetryKeys || allHave(command, options, Optional::isPresent);
   }
 
-  private static boolean hasRetryKey(Command command) {
-    return RetryKey.of(command.idempotencyKey()).isPresent();
+  /**
+   * Whether {@code command} has such a key, or else each of its parts. A bundle is sent with the
+   * options of its first part, so most need not be decoded.
+   */
+  private static boolean allHave(
+      Command command, RequestOptions options, Predicate<Optional<Bytes>> key) {
+    return key.test(command.idempotencyKey())
+        || command.family() == Family.BUNDLE.id()
+            && key.test(options.idempotencyKey())
+            && BundleCodec.commands(command.payload()).stream()
+                .allMatch(part -> key.test(part.idempotencyKey()));
   }
 
-  /** A bundle is sent with the options of its first part, so most need not be decoded. */
-  private static boolean allPartsHaveOne(Command command, RequestOptions options) {
-    return command.family() == Family.BUNDLE.id()
-        && RetryKey.of(options.idempotencyKey()).isPresent()
-        && BundleCodec.commands(command.payload()).stream().allMatch(WriteAttempts::hasRetryKey);
+  @Override
+  boolean prepare() {
+    Optional<Command> readable = router.rules().readable(command);
+    command = readable.orElse(command);
+    return readable.isPresent();
   }
 
   @Override
@@ -85,7 +100,7 @@ final class WriteAttempts extends Attempts {
   @Override
   Deadline deadline() {
     Deadline last = options.deadline();
-    if (hasRetryKeys || command.idempotencyKey().isEmpty()) {
+    if (hasRetryKeys || !hasKeys) {
       return last;
     }
     Deadline attempt = Deadline.after(router.leaderSilence());
@@ -119,7 +134,7 @@ final class WriteAttempts extends Attempts {
   boolean retries(ReplicationException failure) {
     if (!failure.certainlyNotApplied()) {
       doubt = doubt.or(() -> Optional.of(new Doubt(group(), slotEpoch())));
-      return hasRetryKeys || command.idempotencyKey().isPresent();
+      return hasKeys;
     }
     if (failure instanceof OverloadedException) {
       return hasRetryKeys && doubt.isPresent();

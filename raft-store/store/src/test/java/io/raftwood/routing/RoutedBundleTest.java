@@ -17,6 +17,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.failure.RolledBackException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.slot.RoutingKey;
 import java.time.Duration;
@@ -29,6 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RoutedBundleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -93,7 +96,6 @@ class RoutedBundleTest {
     CompletableFuture<Committed> first = new CompletableFuture<>();
     replica.onPropose = attempt -> attempt == 1 ? first : committed(Bytes.of(3));
     List<CompletableFuture<Replicated<Bytes>>> replies = write(BundleCodec.COMMANDS_MAX + 1);
-    assertThat(bundle.split()).contains("more than 512 commands");
     bundle.send();
     assertThat(replica.proposed).hasSize(1);
     first.completeExceptionally(new OutcomeUnknownException("in flight"));
@@ -101,6 +103,40 @@ class RoutedBundleTest {
     assertThat(failure(replies.get(0))).isInstanceOf(OutcomeUnknownException.class);
     assertThat(failure(replies.get(511))).isInstanceOf(OutcomeUnknownException.class);
     assertThat(replies.get(512).join().appliedIndex()).isEqualTo(7);
+  }
+
+  @Test
+  void tooManyCommandsCannotBeOne() {
+    write(BundleCodec.COMMANDS_MAX + 1);
+    assertThat(bundle.split()).contains("more than 512 commands");
+  }
+
+  @Test
+  void aRollbackFailsTheOtherCommands() {
+    replica.onPropose = attempt -> committed(BundleCodec.rolledBack(2, 1, Bytes.of(9)));
+    List<CompletableFuture<Replicated<Bytes>>> replies = write(2);
+    assertThat(bundle.split()).isEmpty();
+    bundle.send();
+    assertThat(BundleCodec.isAtomic(replica.proposed.get(0))).isTrue();
+    assertThat(bundle.isRolledBack()).isTrue();
+    assertThat(failure(replies.get(0))).isInstanceOf(RolledBackException.class);
+    assertThat(replies.get(1).join().value()).isEqualTo(Bytes.of(9));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commandsInDoubtAreSentAgainOnlyIfEachHasAKey(boolean each) {
+    replica.onPropose =
+        attempt ->
+            attempt == 1
+                ? CompletableFuture.failedFuture(new OutcomeUnknownException("in flight"))
+                : committed(Bytes.of(1), Bytes.of(2));
+    router.write(0, FAMILY, Bytes.EMPTY, options().withKey(Optional.of(Bytes.of(1))));
+    RequestOptions second = each ? options().withKey(Optional.of(Bytes.of(2))) : options();
+    CompletableFuture<Replicated<Bytes>> reply = router.write(0, FAMILY, Bytes.EMPTY, second);
+    bundle.send();
+    assertThat(reply.handle((done, failure) -> failure == null).join()).isEqualTo(each);
+    assertThat(replica.proposed).hasSize(each ? 2 : 1);
   }
 
   @Test

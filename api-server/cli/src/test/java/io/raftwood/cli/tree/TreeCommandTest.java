@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -219,7 +220,8 @@ class TreeCommandTest {
     timeout = "1";
     String message = refused("insert t k v --idempotency-key again", 6);
     assertThat(message).contains("--idempotency-key again").contains("raftwood tree get t k");
-    assertThat(node.lastTreeOptions().idempotencyKey()).contains(Bytes.utf8("again"));
+    assertThat(ClientKey.of(node.lastTreeOptions().idempotencyKey()).map(ClientKey::name))
+        .contains(Bytes.utf8("again"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.raftwood.cli.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cli.CliRun;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
@@ -146,7 +147,11 @@ class TreeLoadTest {
     assertThat(run.err())
         .contains("line 1 is loaded, line 2 may be; load the file again")
         .doesNotContain("--idempotency-key");
-    assertThat(node.lastTreeOptions().idempotencyKey().orElseThrow().toUtf8())
+    assertThat(
+            ClientKey.of(node.lastTreeOptions().idempotencyKey())
+                .map(ClientKey::name)
+                .orElseThrow()
+                .toUtf8())
         .matches("cli-[0-9a-f]{32}-2\u00000");
   }
 

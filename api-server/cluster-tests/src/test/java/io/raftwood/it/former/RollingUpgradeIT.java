@@ -65,6 +65,7 @@ class RollingUpgradeIT {
   private final List<Integer> ports = FreePorts.take(SPEC.nodes());
   private final List<Integer> sentinelPorts = FreePorts.take(SPEC.nodes());
   private CrossNodeCalls crossNodeCalls;
+  private RetriedRequests retriedRequests;
   private int entries;
 
   @Test
@@ -77,12 +78,13 @@ class RollingUpgradeIT {
     try (ProcessCluster cluster = ProcessCluster.start(withRedis(), directory, former);
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
       crossNodeCalls = new CrossNodeCalls(cluster, ports, sentinelPorts);
+      retriedRequests = new RetriedRequests(cluster);
       startClients(cluster, running);
       awaitWhole(cluster, running);
       roll(cluster, running, present, true);
       roll(cluster, running, former, Boolean.getBoolean("raftwood.it.rollback-snapshots"));
       roll(cluster, running, present, false);
-      raiseLevel(cluster);
+      retriedRequests.retryAcross(() -> raiseLevel(cluster));
       awaitWhole(cluster, running);
       running.stop(LIMIT);
       crossNodeCalls.flush();
@@ -229,6 +231,7 @@ class RollingUpgradeIT {
     awaitResponses(cluster, running);
     new CacheWrites(cluster).awaitWhole();
     crossNodeCalls.run();
+    retriedRequests.sendThroughEachNode();
     cluster.awaitEqualReplicas();
   }
 

@@ -2,10 +2,12 @@ package io.raftwood.server.client;
 
 import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.raft.failure.KeyReusedException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.RolledBackException;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -52,6 +54,12 @@ public record Failure(Outcome outcome, String detail) {
     }
     if (failure instanceof LevelTooLowException) {
       return Outcome.LEVEL_TOO_LOW;
+    }
+    if (failure instanceof KeyReusedException) {
+      return Outcome.IDEMPOTENCY_KEY_REUSED;
+    }
+    if (failure instanceof RolledBackException) {
+      return Outcome.CALL_REFUSED;
     }
     if (failure instanceof OutcomeUnknownException) {
       return Outcome.OUTCOME_UNKNOWN;

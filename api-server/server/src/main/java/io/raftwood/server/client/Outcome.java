@@ -57,8 +57,13 @@ public enum Outcome {
   MALFORMED_LINE,
   /** The commands of a batch cannot be applied as one; the detail says why. */
   NOT_ATOMIC,
-  /** A call of a transaction was refused, so nothing was done; the detail says which, and why. */
+  /**
+   * A call of a transaction or atomic batch failed, so nothing was done; the detail says which, and
+   * why.
+   */
   CALL_REFUSED,
+  /** The idempotency key belongs to another request of the same user; nothing was done. */
+  IDEMPOTENCY_KEY_REUSED,
   /** The maximum number of slot table ids is outstanding. */
   NO_FREE_ID,
 

@@ -214,6 +214,11 @@ final class OpenRequest
   }
 
   @Override
+  public String operation() {
+    return route.operation();
+  }
+
+  @Override
   public RawQuery query() {
     return query;
   }

@@ -2,10 +2,12 @@ package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheResultCodec;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -39,6 +41,17 @@ record LevelRules(
   @Override
   public Optional<ReplicationException> refusal(Query query) {
     return refusal(at -> gate.refusal(query, at));
+  }
+
+  @Override
+  public Optional<Command> readable(Command command) {
+    if (Feature.SAFE_BATCHES_AND_KEYS.isEnabledAt(level.getAsInt())) {
+      return Optional.of(command);
+    }
+    Command former = BundleCodec.withoutLevel10(command);
+    return former.equals(command) || !Feature.SAFE_BATCHES_AND_KEYS.isEnabledAt(expected.getAsInt())
+        ? Optional.of(former)
+        : Optional.empty();
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
@@ -183,7 +184,8 @@ class KvEndpointsTest {
   @Test
   void idempotencyKeyReachesTheStore() throws IOException {
     server.ask("GET", "/put?key=k&val=x", "Idempotency-Key: abc-1");
-    assertThat(server.store.lastOptions().idempotencyKey()).contains(Bytes.utf8("abc-1"));
+    assertThat(ClientKey.of(server.store.lastOptions().idempotencyKey()).map(ClientKey::name))
+        .contains(Bytes.utf8("abc-1"));
     Response tooLong = server.ask("GET", "/put?key=k&val=x", "Idempotency-Key: " + "a".repeat(129));
     assertThat(tooLong.status()).isEqualTo(404);
     assertThat(tooLong.header("Error")).isEqualTo("too-long:Idempotency-Key");

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.call.PercentCode;
 import java.io.IOException;
@@ -181,7 +182,8 @@ class RequestFramingTest {
     for (String key : List.of("k 1", "k  1", "k \t1", "k\t1", "k\t\t1", "k\u00e4 1", "\"k 1\"")) {
       String header = "idempotency-key:" + key + " ";
       assertThat(server.ask("GET", "/put?key=keyed&val=x", header).status()).isEqualTo(200);
-      assertThat(server.store.lastOptions().idempotencyKey()).contains(PercentCode.raw(key));
+      assertThat(ClientKey.of(server.store.lastOptions().idempotencyKey()).map(ClientKey::name))
+          .contains(PercentCode.raw(key));
     }
     String two = RawClient.head("GET", "/get", "Idempotency-Key: a", "Idempotency-Key: b");
     assertThat(responses(two)).containsExactly("400 malformed-request:Idempotency-Key");

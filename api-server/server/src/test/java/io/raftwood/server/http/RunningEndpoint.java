@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -127,7 +128,7 @@ public final class RunningEndpoint implements AutoCloseable {
 
   /** The idempotency key of the last request. */
   public Optional<Bytes> lastIdempotencyKey() {
-    return lastOptions().idempotencyKey();
+    return ClientKey.of(lastOptions().idempotencyKey()).map(ClientKey::name);
   }
 
   /** The consistency that the last request asked for. */

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
@@ -241,7 +242,7 @@ class TableEndpointsTest {
           "/hset?tb=h&key=k&val=x", "/hincrby?tb=h&key=n&val=1", "/zadd?tb=z&score=1&key=m"
         }) {
       client.ask("GET", target, "Idempotency-Key: " + target);
-      assertThat(server.store.lastOptions().idempotencyKey())
+      assertThat(ClientKey.of(server.store.lastOptions().idempotencyKey()).map(ClientKey::name))
           .hasValueSatisfying(key -> assertThat(key.toUtf8()).isEqualTo(target));
     }
   }

@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -268,7 +269,7 @@ class TreeEndpointsTest {
   @Test
   void writesCarryTheIdempotencyKey() throws IOException {
     client.call("create", "tree_id=t", "Idempotency-Key: one");
-    assertThat(server.trees.lastOptions().idempotencyKey())
+    assertThat(ClientKey.of(server.trees.lastOptions().idempotencyKey()).map(ClientKey::name))
         .hasValueSatisfying(key -> assertThat(key.toUtf8()).isEqualTo("one"));
     String tooLong = "Idempotency-Key: " + "k".repeat(129);
     TreeClient.assertFailure(client.call("create", "tree_id=t", tooLong), 805);

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.server.http.RawClient.Response;
@@ -228,7 +229,8 @@ class TreeExtensionsTest {
   void eachCommandOfALoadHasAnIdempotencyKeyOfItsOwn() throws IOException {
     String lines = "k\tv\n".repeat(1001);
     client.post("load?tree_id=t", lines, "Idempotency-Key: abc");
-    assertThat(server.trees.lastOptions().idempotencyKey()).contains(Bytes.utf8("abc\0001"));
+    assertThat(ClientKey.of(server.trees.lastOptions().idempotencyKey()).map(ClientKey::name))
+        .contains(Bytes.utf8("abc\0001"));
     client.post("load?tree_id=t", lines);
     assertThat(server.trees.lastOptions().idempotencyKey()).isEmpty();
     String longest = "Idempotency-Key: " + "k".repeat(120);

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a node says to requests that need the newest feature level. */
@@ -39,6 +42,22 @@ class LevelRulesTest {
   void aKnownLevelIsEnough() {
     assertThat(rules(NEW, OLD).refusal(WRITE)).isEmpty();
     assertThat(rules(NEW, OLD).refusal(READ)).isEmpty();
+  }
+
+  @Test
+  void boundKeysAndRollbacksAreSentOnlyOnceAllNodesReadThem() {
+    Bytes name = Bytes.utf8("order");
+    Bytes digest = ClientKey.digest(List.of());
+    Command bound = WRITE.withKey(Optional.of(new ClientKey(name, digest, digest, true).encode()));
+    Command plain = WRITE.withKey(Optional.of(name));
+    Command atomic = BundleCodec.atomic(List.of(WRITE, bound));
+
+    assertThat(rules(OLD, OLD).readable(bound)).contains(plain);
+    assertThat(rules(OLD, OLD).readable(atomic))
+        .contains(BundleCodec.ofCommands(List.of(WRITE, plain)));
+    assertThat(rules(OLD, NEW).readable(bound)).isEmpty();
+    assertThat(rules(OLD, NEW).readable(WRITE)).contains(WRITE);
+    assertThat(rules(NEW, NEW).readable(atomic)).contains(atomic);
   }
 
   private static LevelRules rules(int level, int expected) {

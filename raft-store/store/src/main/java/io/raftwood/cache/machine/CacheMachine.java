@@ -57,6 +57,19 @@ public final class CacheMachine implements Machine {
     return result.equals(CacheResultCodec.CROWDED);
   }
 
+  /** Deleting what is missing, or persisting what never expires, leaves what was asked for. */
+  @Override
+  public boolean isRefusal(Bytes command, Bytes result) {
+    CacheResult said = CacheResultCodec.decode(result);
+    if (said instanceof CacheResult.Absent) {
+      return !(CacheCommandCodec.decode(command) instanceof CacheCommand.Delete);
+    }
+    return said instanceof CacheResult.WrongKind
+        || said instanceof CacheResult.NotANumber
+        || said instanceof CacheResult.OutOfRange
+        || said instanceof CacheResult.TooLarge;
+  }
+
   @Override
   public Bytes query(QueryContext context, Bytes bytes) {
     CacheQuery query = CacheQueryCodec.decode(bytes);

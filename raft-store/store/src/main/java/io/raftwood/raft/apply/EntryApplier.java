@@ -25,10 +25,12 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.slot.Ownership;
 import io.raftwood.storage.ChangedRows;
+import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.ReadAhead;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -225,7 +227,7 @@ public final class EntryApplier {
 
   private AppliedEntry applyAll(StorageBatch batch, List<Command> commands, Position start) {
     prefetch(batch, commands);
-    Round round = new Round(batch, start);
+    Round round = new Round(batch, start, new EntryBudget());
     List<Bytes> results = new ArrayList<>(commands.size());
     for (Command command : commands) {
       results.add(round.apply(command));
@@ -265,12 +267,13 @@ public final class EntryApplier {
   private final class Round {
     private final StorageBatch batch;
     private final Position start;
-    private final EntryBudget budget = new EntryBudget();
+    private final EntryBudget budget;
     private final StoredResults stored;
     private long revision;
     private int commands;
 
-    Round(StorageBatch batch, Position start) {
+    Round(StorageBatch batch, Position start, EntryBudget budget) {
+      this.budget = budget;
       this.batch = batch;
       this.start = start;
       this.stored = new StoredResults(idempotency, machines, batch, level, start.clockMillis());
@@ -291,6 +294,9 @@ public final class EntryApplier {
     private Bytes applyParts(Command bundle) {
       List<Command> parts = BundleCodec.commands(bundle.payload());
       prefetch(batch, parts);
+      if (BundleCodec.isAtomic(bundle)) {
+        return stored.rememberedAtomic(parts).orElseGet(() -> applyAllOrNone(parts));
+      }
       List<Bytes> results = new ArrayList<>(parts.size());
       for (Command part : parts) {
         changes.from(RetryKey.origin(part.idempotencyKey().or(bundle::idempotencyKey)));
@@ -299,6 +305,48 @@ public final class EntryApplier {
       Bytes result = BundleCodec.results(results);
       stored.rememberBundle(bundle, parts, results, result);
       return result;
+    }
+
+    /** Works on an overlay: savepoints do not nest, and each command takes one. */
+    private Bytes applyAllOrNone(List<Command> parts) {
+      OverlayBatch overlay = new OverlayBatch(batch);
+      Position here = new Position(start.index(), start.term(), revision, start.clockMillis());
+      Round trial = new Round(overlay, here, budget);
+      boolean alone = budget.isWhole() && budget.isLeft();
+      long reported = changes.mark();
+      commands += parts.size();
+      List<Bytes> results = new ArrayList<>(parts.size());
+      for (Command part : parts) {
+        Bytes result = trial.applyOne(part);
+        if (fails(part, result)) {
+          changes.dropBehind(reported);
+          if (!alone && isCrowded(part, result)) {
+            // Other commands have used the budget, so the router sends all of them again.
+            return BundleCodec.results(Collections.nCopies(parts.size(), result));
+          }
+          Bytes rolledBack = BundleCodec.rolledBack(parts.size(), results.size(), result);
+          stored.rememberRollback(parts, rolledBack);
+          return rolledBack;
+        }
+        results.add(result);
+      }
+      overlay.moveTo(batch);
+      revision = trial.revision;
+      return BundleCodec.results(results);
+    }
+
+    private boolean fails(Command part, Bytes result) {
+      return result.equals(Committed.UNDONE)
+          || result.equals(Committed.KEY_REUSED)
+          || isCrowded(part, result)
+          || machines
+              .find(part.family())
+              .filter(machine -> machine.isRefusal(part.payload(), result))
+              .isPresent();
+    }
+
+    private boolean isCrowded(Command part, Bytes result) {
+      return machines.find(part.family()).filter(machine -> machine.isCrowded(result)).isPresent();
     }
 
     private Bytes applyOne(Command command) {

@@ -29,7 +29,9 @@ final class IdempotencyTable {
       Bytes.of(Keyspace.META.tag(), KernelRow.RESULT_EXPIRY.tag());
   private static final KeyRange EXPIRIES = KeyRange.prefix(EXPIRY_PREFIX);
 
-  /** Bundles have only retry keys, so the rows of their family are free for the writers. */
+  /**
+   * Bundles have only retry keys, so the rows of their family are free for writers and rollbacks.
+   */
   private static final int WRITERS = Family.BUNDLE.id();
 
   /** A writer's expiry moves in such steps: each move leaves a deleted row for purges to skip. */

@@ -2,6 +2,7 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.level.Feature;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Family;
@@ -23,6 +24,7 @@ final class StoredResults {
   private static final int TRANSACTION_RESULTS_BYTES_MAX = 16 << 20;
 
   private final IdempotencyTable idempotency;
+  private final ClientResults clients;
   private final MachineTable machines;
   private final StorageBatch batch;
   private final int level;
@@ -36,6 +38,7 @@ final class StoredResults {
       int level,
       long clockMillis) {
     this.idempotency = idempotency;
+    this.clients = new ClientResults(idempotency, batch, clockMillis);
     this.machines = machines;
     this.batch = batch;
     this.level = level;
@@ -55,9 +58,7 @@ final class StoredResults {
       return retried(retryKey.get());
     }
     // A transaction's is an ordinary key if its first copy came before the level was raised.
-    return idempotency
-        .find(batch, command.family(), command.idempotencyKey().get(), clockMillis)
-        .or(() -> retryKey.flatMap(this::retried));
+    return clients.find(command).or(() -> retryKey.flatMap(this::retried));
   }
 
   /** Stores {@code result} if the command has a key. */
@@ -70,8 +71,7 @@ final class StoredResults {
       // Also if crowded: it comes again under a new key, and no late copy may be applied then.
       idempotency.storeRetried(batch, retryKey.get(), result, clockMillis);
     } else if (!crowded) {
-      Bytes key = command.idempotencyKey().get();
-      idempotency.store(batch, command.family(), key, result, clockMillis);
+      clients.store(command, result);
     }
   }
 
@@ -79,6 +79,41 @@ final class StoredResults {
     boolean fits = whole.length() <= RetryKey.RESULT_BYTES_MAX || bundle.idempotencyKey().isEmpty();
     remember(
         bundle, fits ? whole : replacingOwn(parts, results, part -> Committed.FORGOTTEN), false);
+  }
+
+  /**
+   * The result of an earlier copy of the atomic bundle of {@code parts}: their own results if it
+   * took effect, even in part as it could below level 10, or else its rollback.
+   */
+  Optional<Bytes> rememberedAtomic(List<Command> parts) {
+    List<Bytes> results =
+        parts.stream()
+            .map(part -> remembered(part).orElse(Committed.KEY_REUSED))
+            .takeWhile(result -> !result.equals(Committed.KEY_REUSED))
+            .toList();
+    return results.size() == parts.size()
+        ? Optional.of(BundleCodec.results(results))
+        : rollbackKey(parts)
+            .flatMap(key -> idempotency.find(batch, Family.BUNDLE.id(), key, clockMillis));
+  }
+
+  /** A late copy must not take effect after its client has been told that nothing was changed. */
+  void rememberRollback(List<Command> parts, Bytes result) {
+    rollbackKey(parts)
+        .ifPresent(key -> idempotency.store(batch, Family.BUNDLE.id(), key, result, clockMillis));
+  }
+
+  /**
+   * The keys of the parts stay free for a corrected batch. This one is shorter than a writer's ID,
+   * with which it shares the family.
+   */
+  private static Optional<Bytes> rollbackKey(List<Command> parts) {
+    if (parts.stream().allMatch(part -> part.idempotencyKey().isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ClientKey.digest(
+            parts.stream().map(part -> part.idempotencyKey().orElse(part.payload())).toList()));
   }
 
   void rememberUndone(Command command) {

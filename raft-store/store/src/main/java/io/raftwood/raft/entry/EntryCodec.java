@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
@@ -160,7 +161,10 @@ public final class EntryCodec {
   /** Reads what {@link #writeCommand} wrote. */
   static Command readCommand(ByteReader reader) {
     int family = reader.u8();
-    Bytes key = reader.raw(reader.count(Command.IDEMPOTENCY_KEY_BYTES_MAX));
+    Bytes key = reader.raw(reader.count(ClientKey.BYTES));
+    if (Command.isTooLong(key)) {
+      throw new MalformedBytesException("idempotency key of " + key.length() + " bytes");
+    }
     Bytes payload = reader.sized();
     return new Command(family, key.isEmpty() ? Optional.empty() : Optional.of(key), payload);
   }

@@ -9,7 +9,9 @@ public abstract sealed class ReplicationException extends RuntimeException
         OverloadedException,
         DiskFullException,
         GroupUnavailableException,
+        KeyReusedException,
         LevelTooLowException,
+        RolledBackException,
         SendAloneException,
         SlotsMovedException,
         OutcomeUnknownException {

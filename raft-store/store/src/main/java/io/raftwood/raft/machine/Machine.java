@@ -41,6 +41,14 @@ public interface Machine {
   }
 
   /**
+   * Whether {@code result} says that {@code command} was refused. Then it has changed nothing, and
+   * its transaction or atomic bundle is rolled back.
+   */
+  default boolean isRefusal(Bytes command, Bytes result) {
+    return false;
+  }
+
+  /**
    * Whether a key in the form of a {@link io.raftwood.raft.RetryKey} is one on this family's
    * commands. Only for a family whose clients cannot choose such keys themselves.
    */

@@ -48,6 +48,6 @@ public interface TransactionalMachine extends Machine {
    */
   Optional<RecordState> finding(Bytes reply);
 
-  /** Whether {@code result} says that {@code command} was refused. Then it has changed nothing. */
+  @Override
   boolean isRefusal(Bytes command, Bytes result);
 }

@@ -136,7 +136,7 @@ public final class ImportKeysHandler {
     int database = database(call);
     reply(
         call,
-        IdempotencyKey.of(call),
+        IdempotencyKey.given(call).map(key -> key.ofPart(name -> name).encode()),
         names -> InDatabase.of(database, new RedisWrite.Delete(names)),
         parts -> Reply.of(Outcome.OK));
   }

@@ -7,17 +7,28 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Reply;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * An atomic batch: all its commands share one position in their group's log, so no reader sees only
- * some of them. A failed condition is reported for its own line and rolls back no other. A batch
- * that cannot be applied atomically is rejected as a whole.
+ * some of them, and from feature level 10 a line that fails rolls back the others. A batch that
+ * cannot be applied atomically is rejected as a whole.
  */
 final class AtomicBatch {
+  /** What can befall the batch as a whole, before any of its lines has a result. */
+  private static final Set<Outcome> FAILURES =
+      EnumSet.of(
+          Outcome.NO_QUORUM,
+          Outcome.OVERLOADED,
+          Outcome.DISK_FULL,
+          Outcome.LEVEL_TOO_LOW,
+          Outcome.OUTCOME_UNKNOWN);
+
   private final ApiExchange call;
   private final List<BatchLine> lines;
   private final BatchResponses responses;
@@ -45,7 +56,8 @@ final class AtomicBatch {
         () -> {
           if (open.decrementAndGet() == 0) {
             call.executor()
-                .execute(() -> bundle.split().ifPresentOrElse(this::refuse, () -> end(calls)));
+                .execute(
+                    () -> bundle.split().ifPresentOrElse(this::refuse, () -> end(bundle, calls)));
           }
         };
     for (BatchLine line : lines) {
@@ -80,14 +92,36 @@ final class AtomicBatch {
     call.respond(Reply.of(Outcome.NOT_ATOMIC, why));
   }
 
-  private void end(List<BatchedRequest> calls) {
+  private void end(Bundle bundle, List<BatchedRequest> calls) {
     try {
-      for (int i = 0; i < calls.size(); i++) {
-        responses.add(lines.get(i).route(), calls.get(i).reply().orElseThrow());
+      List<Reply> replies = calls.stream().map(one -> one.reply().orElseThrow()).toList();
+      for (int i = 0; i < replies.size(); i++) {
+        responses.add(lines.get(i).route(), replies.get(i));
       }
-      call.respond(responses.reply());
+      if (bundle.isRolledBack()) {
+        call.respond(rolledBack(replies));
+      } else if (replies.stream().allMatch(reply -> FAILURES.contains(reply.outcome()))) {
+        call.respond(Reply.of(replies.get(0).outcome(), replies.get(0).detail()));
+      } else {
+        call.respond(responses.reply());
+      }
     } catch (RuntimeException e) {
       call.respond(ErrorMapper.reply(e));
     }
+  }
+
+  /** Names the line that failed, as a transaction does. */
+  private Reply rolledBack(List<Reply> replies) {
+    int failed = 0;
+    while (replies.get(failed).outcome() == Outcome.CALL_REFUSED) {
+      failed++;
+    }
+    if (replies.get(failed).outcome() == Outcome.OUTCOME_UNKNOWN) {
+      // The line met a bug, which other replicas may not have met.
+      return Reply.of(Outcome.OUTCOME_UNKNOWN, replies.get(failed).detail());
+    }
+    BatchLine line = lines.get(failed);
+    String error = responses.error(line.route(), replies.get(failed));
+    return Reply.of(Outcome.CALL_REFUSED, "line " + line.number() + ": " + error);
   }
 }

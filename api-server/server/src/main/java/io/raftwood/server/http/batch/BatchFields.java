@@ -95,10 +95,12 @@ final class BatchFields implements LineFields<BatchLine> {
       if (body.isPresent()) {
         throw new MalformedException("a call on trees has no body");
       }
-      return new BatchLine(number, route, new RawQuery(""), bounded(), Bytes.EMPTY, key);
+      return new BatchLine(
+          number, route, new RawQuery(""), bounded(), Bytes.EMPTY, key, Optional.empty());
     }
     Bytes content = route.takesBody() ? content() : noContent();
-    return new BatchLine(number, route, QueryText.of(bounded()), List.of(), content, key);
+    return new BatchLine(
+        number, route, QueryText.of(bounded()), List.of(), content, key, Optional.empty());
   }
 
   private Bytes content() {

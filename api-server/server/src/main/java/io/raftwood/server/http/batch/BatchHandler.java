@@ -1,6 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.Access;
@@ -8,6 +9,7 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
+import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.RawQuery;
@@ -17,6 +19,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -88,12 +91,18 @@ public final class BatchHandler {
 
   private void batch(ApiExchange call) {
     boolean atomic = atomic(call.query());
-    Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
+    Optional<ClientKey> key = IdempotencyKey.given(call);
+    if (key.isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
+    }
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
     BatchFormat form = BatchFormat.of(call.header("Content-Type"));
-    List<BatchLine> lines = form.read(call, () -> new BatchFields(calls));
+    List<BatchLine> lines =
+        form.read(call, () -> new BatchFields(calls)).stream()
+            .map(line -> key.map(line::under).orElse(line))
+            .toList();
     BatchResponses responses = new BatchResponses(table, metrics, form.responses());
     admitted(call, lines)
         .whenComplete(

@@ -1,6 +1,8 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ClientKey;
+import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Route;
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param form the parameters of an operation on trees, which has neither query nor body
  * @param body as it would come with the call
  * @param idempotencyKey as it would stand in the header
+ * @param inheritedKey the key that it has from its batch
  */
 public record BatchLine(
     int number,
@@ -23,7 +26,14 @@ public record BatchLine(
     RawQuery query,
     List<Parameter> form,
     Bytes body,
-    Optional<String> idempotencyKey) {
+    Optional<String> idempotencyKey,
+    Optional<ClientKey> inheritedKey) {
   /** Most lines of a batch. */
   public static final int LINES_MAX = 1000;
+
+  /** This line in a batch that has {@code key}. */
+  BatchLine under(ClientKey key) {
+    Optional<ClientKey> inherited = Optional.of(IdempotencyKey.ofLine(key, number));
+    return new BatchLine(number, route, query, form, body, idempotencyKey, inherited);
+  }
 }

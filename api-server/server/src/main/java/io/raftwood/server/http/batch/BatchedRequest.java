@@ -2,6 +2,7 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
@@ -65,6 +66,21 @@ final class BatchedRequest implements ApiExchange {
   /** The response; empty until there is one. */
   Optional<Reply> reply() {
     return Optional.ofNullable(reply.get());
+  }
+
+  @Override
+  public String operation() {
+    return line.route().operation();
+  }
+
+  @Override
+  public Optional<String> user() {
+    return batch.user();
+  }
+
+  @Override
+  public Optional<ClientKey> inheritedKey() {
+    return line.inheritedKey();
   }
 
   @Override

@@ -22,7 +22,6 @@ import io.raftwood.server.http.batch.TransactionParts.Part;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ final class OpenTransaction {
     this.metrics = metrics;
   }
 
-  void run(Transactions transactions) {
+  void run(Transactions transactions, Optional<Bytes> idempotencyKey) {
     try {
       lines.forEach(this::begin);
 
@@ -71,7 +70,7 @@ final class OpenTransaction {
               ReadConsistency.LINEARIZABLE,
               false,
               call.deadline(),
-              IdempotencyKey.of(call),
+              idempotencyKey,
               call.executor());
       Transaction transaction = transaction();
       parts.dropPayloads();

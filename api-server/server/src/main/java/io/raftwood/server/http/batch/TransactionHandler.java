@@ -1,5 +1,6 @@
 package io.raftwood.server.http.batch;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.server.client.Outcome;
@@ -16,6 +17,7 @@ import io.raftwood.server.http.call.Route;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -75,6 +77,8 @@ public final class TransactionHandler {
       call.respond(Reply.of(Outcome.OVERLOADED));
       return;
     }
+    // The body may be gone once the lines are admitted.
+    Optional<Bytes> key = IdempotencyKey.of(call);
     OpenTransaction open = new OpenTransaction(call, lines, form.responses(), table, metrics);
     BatchHandler.admitted(call, lines.stream().map(TransactionLine::call).toList())
         .whenComplete(
@@ -84,7 +88,7 @@ public final class TransactionHandler {
               } else {
                 refusals.values().stream()
                     .findFirst()
-                    .ifPresentOrElse(call::respond, () -> open.run(transactions));
+                    .ifPresentOrElse(call::respond, () -> open.run(transactions, key));
               }
             });
   }

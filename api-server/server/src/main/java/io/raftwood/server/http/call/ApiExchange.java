@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Login;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Bundle;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Reservation;
@@ -19,6 +20,9 @@ import org.xnio.channels.ConnectedChannel;
 
 /** A request as an endpoint sees it. Confined to the I/O thread. */
 public interface ApiExchange {
+  /** The {@link Route#operation} that was called. */
+  String operation();
+
   /** The raw query. */
   RawQuery query();
 
@@ -32,6 +36,11 @@ public interface ApiExchange {
 
   /** The first value of a header, one character for each byte. */
   Optional<String> header(String name);
+
+  /** The key that a call within a batch has from the batch's {@code Idempotency-Key}. */
+  default Optional<ClientKey> inheritedKey() {
+    return Optional.empty();
+  }
 
   /** Memory beyond the body and one copy of it; released when the response is ready. */
   Reservation memory();

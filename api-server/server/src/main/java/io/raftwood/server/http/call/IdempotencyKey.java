@@ -1,9 +1,12 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The {@code Idempotency-Key} header, which makes a write safe to retry. Pure functions. */
@@ -13,12 +16,49 @@ public final class IdempotencyKey {
   private IdempotencyKey() {}
 
   /**
-   * The key of {@code call}, if it has one.
+   * The encoded key of {@code call}, if it has one of its own or from its batch.
    *
    * @throws RequestRefusedException when it is empty or too long
    */
   public static Optional<Bytes> of(ApiExchange call) {
-    return call.header(HEADER).map(IdempotencyKey::parse);
+    return given(call).or(call::inheritedKey).map(ClientKey::encode);
+  }
+
+  /**
+   * The key in the header of {@code call}, bound to its user and its request.
+   *
+   * @throws RequestRefusedException when it is empty or too long
+   */
+  public static Optional<ClientKey> given(ApiExchange call) {
+    return call.header(HEADER)
+        .map(IdempotencyKey::parse)
+        .map(name -> new ClientKey(name, user(call), fingerprint(call), true));
+  }
+
+  private static Bytes user(ApiExchange call) {
+    return ClientKey.digest(call.user().map(Bytes::utf8).stream().toList());
+  }
+
+  private static Bytes fingerprint(ApiExchange call) {
+    List<Bytes> fields = new ArrayList<>();
+    fields.add(Bytes.utf8(call.operation()));
+    fields.add(Bytes.utf8(call.query().toString()));
+    fields.add(call.body());
+    for (Parameter field : call.parsedForm().orElse(List.of())) {
+      fields.add(Bytes.utf8(field.name()));
+      fields.add(field.value());
+    }
+    return ClientKey.digest(fields);
+  }
+
+  /**
+   * The key of line {@code number} of the batch with {@code key}. Its name includes user and
+   * request, so that another batch with that key is executed in full, at any feature level, instead
+   * of being refused in the lines that happen to meet the first one's.
+   */
+  public static ClientKey ofLine(ClientKey key, int number) {
+    Bytes line = Bytes.utf8(Integer.toString(number));
+    return key.ofPart(name -> ClientKey.digest(List.of(name, key.user(), key.request(), line)));
   }
 
   private static Bytes parse(String text) {

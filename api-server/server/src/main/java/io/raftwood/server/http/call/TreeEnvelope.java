@@ -45,6 +45,7 @@ public final class TreeEnvelope {
             Outcome.MALFORMED_ENCODING,
             Outcome.DUPLICATE_PARAMETER,
             Outcome.MISSPELLED_GUARD,
+            Outcome.IDEMPOTENCY_KEY_REUSED,
             Outcome.TOO_LONG,
             Outcome.MALFORMED_LINE)) {
       codes.put(refusal, 805);
@@ -119,7 +120,7 @@ public final class TreeEnvelope {
         return "bad request: this call does not read " + detail;
       case TOO_LONG:
         return "bad request: " + detail + " is too long";
-      case MALFORMED_LINE:
+      case MALFORMED_LINE, IDEMPOTENCY_KEY_REUSED:
         return "bad request: " + detail;
       default:
         return "bad request: " + detail + " is not allowed as it is";

@@ -2,6 +2,7 @@ package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
+import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -49,7 +50,7 @@ public final class TreeLoadHandler {
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
-    Optional<Bytes> idempotencyKey = idempotencyKey(call);
+    Optional<ClientKey> idempotencyKey = idempotencyKey(call);
     Bytes body = call.body();
     call.respondFrom(
         requests.longReads(),
@@ -60,11 +61,11 @@ public final class TreeLoadHandler {
   }
 
   /** The load's idempotency key. Its limit is lower, as each command appends its number. */
-  private static Optional<Bytes> idempotencyKey(ApiExchange call) {
-    Optional<Bytes> key = IdempotencyKey.of(call);
+  private static Optional<ClientKey> idempotencyKey(ApiExchange call) {
+    Optional<ClientKey> key = IdempotencyKey.given(call);
     if (key.isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
-    } else if (key.get().length() > KEY_BYTES_MAX) {
+    } else if (key.get().name().length() > KEY_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "Idempotency-Key");
     }
     return key;
@@ -75,10 +76,10 @@ public final class TreeLoadHandler {
     private final TreeId tree;
     private final LoadLines lines;
     private final ApiExchange call;
-    private final Optional<Bytes> idempotencyKey;
+    private final Optional<ClientKey> idempotencyKey;
     private int commands;
 
-    Load(TreeId tree, LoadLines lines, ApiExchange call, Optional<Bytes> idempotencyKey) {
+    Load(TreeId tree, LoadLines lines, ApiExchange call, Optional<ClientKey> idempotencyKey) {
       this.tree = tree;
       this.lines = lines;
       this.call = call;
@@ -105,7 +106,9 @@ public final class TreeLoadHandler {
     private RequestOptions nextOptions() {
       Bytes number = Bytes.of(0).concat(Bytes.utf8(Integer.toString(commands++)));
       return TreeRequests.write(
-          call, requests.longReads().executor(), idempotencyKey.map(key -> key.concat(number)));
+          call,
+          requests.longReads().executor(),
+          idempotencyKey.map(key -> key.ofPart(name -> name.concat(number)).encode()));
     }
 
     private CompletableFuture<Reply> after(
