@@ -100,6 +100,10 @@ public enum Feature {
 
   /** Nodes bind idempotency keys to their user and request, and send bundles that roll back. */
   SAFE_BATCHES_AND_KEYS(10),
+  /** hustdb's reads and writes of a key that is a Redis object fail as of the wrong kind. */
+  WRONG_KIND_KEYS(10),
+  /** Data groups know the limits of databases, and let no key grow above its database's. */
+  KEY_LIMITS(10),
   /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */
   EXACT_JSON(10);
 

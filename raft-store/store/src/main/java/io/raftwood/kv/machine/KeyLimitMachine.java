@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * is a system row, so that it outlasts flushes and splits. Stateless.
  */
 public final class KeyLimitMachine implements Machine {
-  private static final Feature FEATURE = Feature.EXACT_JSON;
+  private static final Feature FEATURE = Feature.KEY_LIMITS;
   private static final Bytes KEY = Bytes.of(Keyspace.META.tag(), 101);
   private static final Layout<Long> LIMIT =
       f -> f.varint(bytes -> bytes, 0, DatabaseLimit.BYTES_MAX);

@@ -126,7 +126,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   /** The totals are cached, and spare a group without objects the lookup. */
   private boolean isObject(Bytes name) {
-    return Feature.EXACT_JSON.isEnabledAt(context.level())
+    return Feature.WRONG_KIND_KEYS.isEnabledAt(context.level())
         && Catalogue.objects(context.view()).count() > 0
         && FoundObject.find(context, name).isPresent();
   }

@@ -59,7 +59,7 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
   }
 
   private boolean isInTheWay(Optional<StoredObject> object) {
-    return Feature.EXACT_JSON.isEnabledAt(context.level())
+    return Feature.WRONG_KIND_KEYS.isEnabledAt(context.level())
         && object.flatMap(StoredObject::found).isPresent();
   }
 
