@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
       "  raftwood kv batch orders.jsonl >answers.jsonl",
       "  seq 1000 | jq -c '{call:\"put\", key:\"n:\\(.)\", val:.}' | raftwood kv batch -",
       "",
-      "Each line succeeds or fails independently; exit code 1 if any failed. Writes get"
-          + " idempotency keys, so a retry does not apply them twice."
+      "Without --atomic, each line succeeds or fails independently. Exit code 1 if any failed."
+          + " Writes get idempotency keys, so a retry does not apply them twice."
     })
 final class KvBatch implements Callable<Integer> {
   private static final int LINES_MAX = 1000;
@@ -55,7 +55,8 @@ final class KvBatch implements Callable<Integer> {
   private static final int LINE_BYTES_MAX = 1 << 25;
 
   private static final String KEY = "idempotency-key";
-  private static final Pattern LINE = Pattern.compile("malformed-line:line ([0-9]{1,4}): (.*)");
+  private static final Pattern LINE =
+      Pattern.compile("(malformed-line|call-refused):line ([0-9]{1,4}): (.*)");
   private static final Pattern DONE = Pattern.compile("\\{\"status\":200(?!,\"error\").*");
 
   private final StandardStreams streams;
@@ -64,7 +65,7 @@ final class KvBatch implements Callable<Integer> {
 
   @Option(
       names = "--atomic",
-      description = "Apply all lines atomically: at most 512 lines, all writes, all in one group.")
+      description = "Apply all lines or none: at most 512 lines, all writes, all in one group.")
   private boolean atomic;
 
   @Parameters(paramLabel = "FILE")
@@ -170,8 +171,14 @@ final class KvBatch implements Callable<Integer> {
     if (!line.matches()) {
       return new KvRefusals().of(request, reply);
     }
-    long number = numbers.get(Integer.parseInt(line.group(1)) - 1);
-    return malformed(reply.error(), number, line.group(2));
+    long number = numbers.get(Integer.parseInt(line.group(2)) - 1);
+    if (line.group(1).equals("malformed-line")) {
+      return malformed(reply.error(), number, line.group(3));
+    }
+    return new CommandFailedException(
+        ExitCode.FAILED,
+        reply.error(),
+        "%s: line %d: %s; %s".formatted(file, number, line.group(3), progress()));
   }
 
   private CommandFailedException malformed(String token, long line, String why) {

@@ -74,6 +74,21 @@ class DataCommandsTest {
   }
 
   @Test
+  void aBatchThatIsRolledBackNamesTheLineOfItsFile(Cluster cluster) throws Exception {
+    String lines =
+        """
+        {"call":"put","key":"rolled-back","val":"one"}
+
+        {"call":"put","key":"rolled-back","val":"two","ver":9}
+        """;
+    CommandsHere commands = new CommandsHere(cluster);
+    CommandsHere.Ending ending = commands.run("kv batch --atomic -", lines);
+    assertThat(ending.exitCode()).isEqualTo(1);
+    assertThat(ending.err()).contains("line 3: version-conflict; nothing was done");
+    assertThat(commands.run("kv exist rolled-back").exitCode()).isEqualTo(7);
+  }
+
+  @Test
   void aRedisObjectIsNamedAndDeletedOnlyWhenAsked(Cluster cluster) throws Exception {
     redis(cluster, "HSET c*rt:1 sku 2\nSET c*rt:2 v\nSADD cart:3 a");
     CommandsHere commands = new CommandsHere(cluster);
