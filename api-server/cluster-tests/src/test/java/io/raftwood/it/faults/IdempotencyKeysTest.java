@@ -105,7 +105,7 @@ class IdempotencyKeysTest {
           new Kind("/zadd?tb=z&score=1&opt=1", "#", Counter.SCORE),
           new Kind("/cache/hincrby?tb=h&key=#&val=1", "", Counter.CACHE),
           new Kind("/dt/insert", "tree_id=t&key=#&value=v", Counter.ENTRY),
-          new Kind("/dt/load?tree_id=t", "{'key':'#','value':'v'}\n", Counter.ENTRY),
+          new Kind("/dt/load?tree_id=t", "#\tv\n", Counter.ENTRY),
           new Kind("/txn", ADD + PUT + INSERT, Counter.FIELD, Counter.VERSION, Counter.ENTRY),
           new Kind("/batch", ADD + CACHE_ADD + PUT, Counter.FIELD, Counter.CACHE, Counter.VERSION),
           new Kind("/batch", keyed(ADD), Counter.FIELD),
@@ -138,7 +138,7 @@ class IdempotencyKeysTest {
     try (Cluster started = EmbeddedCluster.start(SPEC, directory)) {
       cluster = started;
       addUsers();
-      settled("/dt/create", USERS.get(0), "tree", "tree_id=t");
+      assertThat(settled("/dt/create", USERS.get(0), "tree", "tree_id=t")).contains("success");
       SplittableRandom seeds = new SplittableRandom(Seeds.chosen());
       List<Client> clients =
           IntStream.range(0, CLIENTS).mapToObj(i -> new Client("c" + i, seeds.split())).toList();
@@ -258,6 +258,7 @@ class IdempotencyKeysTest {
   private String settled(String target, String user, String key, String body) {
     List<HttpReply.Header> headers = new ArrayList<>(PlainHttp.basic(user));
     headers.add(new HttpReply.Header("Idempotency-Key", key));
+    headers.add(new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded"));
     AtomicReference<String> last = new AtomicReference<>("");
     Await.until(
         target,
