@@ -1,15 +1,21 @@
-package io.raftwood.server.http;
+package io.raftwood.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.HttpReply;
+import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.fixtures.Checkout;
-import io.raftwood.server.http.RawClient.Response;
-import java.io.IOException;
+import io.raftwood.it.Cluster;
+import io.raftwood.it.ClusterSpec;
+import io.raftwood.it.EmbeddedCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of the pages on batches and transactions are answered as they say. */
 class DocumentedBatchesTest {
@@ -19,29 +25,28 @@ class DocumentedBatchesTest {
               + "((?:# .*\n)+)");
   private static final Pattern NODE_ID = Pattern.compile("\"\\d+\\.\\d+\"");
 
+  @TempDir Path directory;
+
   @Test
-  void batchesAreAnsweredAsTheirPageSays() throws IOException {
-    try (TestServer server = new TestServer(TestServer.settings())) {
-      assertThat(played("batch.md", server)).isEqualTo(10);
-    }
+  void batchesAreAnsweredAsTheirPageSays() throws Exception {
+    assertThat(played("batch.md")).isEqualTo(11);
   }
 
   @Test
-  void transactionsAreAnsweredAsTheirPageSays() throws IOException {
-    try (TestServer server = new TestServer(TestServer.settings(), new OneReplica()::in)) {
-      assertThat(played("txn.md", server)).isEqualTo(13);
-    }
+  void transactionsAreAnsweredAsTheirPageSays() throws Exception {
+    assertThat(played("txn.md")).isEqualTo(13);
   }
 
-  private static int played(String name, TestServer server) throws IOException {
+  private int played(String name) throws Exception {
     String page = Files.readString(Checkout.path("docs/api").resolve(name));
     int played = 0;
-    try (RawClient client = server.connect()) {
+    try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm().withNodes(1), directory);
+        HustdbClient client = cluster.client(0, Duration.ofSeconds(15))) {
       Matcher examples = EXAMPLE.matcher(page);
       while (examples.find()) {
         String body = examples.group(1).replace("\\n", "\n");
-        Response response =
-            client.ask("POST", examples.group(2), body.getBytes(StandardCharsets.UTF_8));
+        HttpReply response =
+            client.request("POST", examples.group(2), body.getBytes(StandardCharsets.UTF_8));
         assertThat(said(response))
             .as(examples.group())
             .isEqualTo(examples.group(3).replaceAll("(?m)^# ", ""));
@@ -52,9 +57,9 @@ class DocumentedBatchesTest {
     return played;
   }
 
-  private static String said(Response response) {
+  private static String said(HttpReply response) {
     return response.status() == 200
         ? NODE_ID.matcher(response.text()).replaceAll("\"...\"")
-        : response.status() + " " + response.header("Error") + "\n";
+        : response.status() + " " + response.header("Error").orElseThrow() + "\n";
   }
 }
