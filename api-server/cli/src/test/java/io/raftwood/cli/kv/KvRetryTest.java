@@ -81,7 +81,9 @@ class KvRetryTest {
     String broken = start(exchange -> exchange.close());
     CliRun run = CliRun.of("kv", "get", "k", "-e", broken, "--timeout", "1");
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(seen).isNotEmpty().allMatch(line -> line.equals("GET /get?key=k null"));
+    assertThat(seen)
+        .isNotEmpty()
+        .allMatch(line -> line.equals("GET /get?consistency=lease&key=k null"));
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * What a client sees of an answer: everything but what every answer has ({@code Date}, {@code
- * Server}, {@code Connection}, {@code Content-Length}).
+ * Server}, {@code Connection}, {@code Content-Length}, {@code Cache-Control}).
  *
  * @param status of HTTP
  * @param headers by lower-case name
@@ -24,7 +24,16 @@ import java.util.stream.Collectors;
 record HustdbResponse(int status, Map<String, String> headers, String body) {
   /** Besides what frames an answer: who is not up to date, and how long a record still lives. */
   private static final Set<String> UNCOMPARED =
-      Set.of("date", "server", "connection", "content-length", "sync", "sync-all", "fail", "ttl");
+      Set.of(
+          "date",
+          "server",
+          "connection",
+          "content-length",
+          "cache-control",
+          "sync",
+          "sync-all",
+          "fail",
+          "ttl");
 
   /** What came. */
   static HustdbResponse of(HttpReply reply) {
