@@ -18,23 +18,32 @@ record EventReplay(
     NodeChanges feed, ChangeFilter filter, Consumer<KeyEvent> reader, Deadline deadline) {
   private static final int PAGE_BYTES = 32 << 10;
 
-  /** A command's rows are visible a moment before its events. */
+  /** A command's rows are visible a moment before its events, and a child before its origin. */
   private static final long RETRY_MILLIS = 2;
 
   CompletableFuture<Boolean> between(Moment from, Moment to) {
-    ChangePosition until = ChangePosition.behind(to.revision());
-    if (from.group().equals(to.group())) {
-      return from.revision() > to.revision()
-          ? complete(false)
-          : read(to.group(), ChangePosition.behind(from.revision()), until);
+    return upTo(from, to.group(), ChangePosition.behind(to.revision()));
+  }
+
+  private CompletableFuture<Boolean> upTo(Moment from, String group, ChangePosition until) {
+    if (from.group().equals(group)) {
+      ChangePosition start = ChangePosition.behind(from.revision());
+      return start.compareTo(until) > 0 ? complete(false) : read(group, start, until);
     }
-    Optional<WatchedGroups.Origin> origin = feed.map().flatMap(map -> map.originOf(to.group()));
+    Optional<WatchedGroups> map = feed.map().filter(groups -> !groups.lacks(group));
+    if (map.isEmpty()) {
+      return deadline.passed()
+          ? CompletableFuture.failedFuture(
+              new GroupUnavailableException(group + ": its split has not been completed"))
+          : on(later(), () -> upTo(from, group, until));
+    }
+    Optional<WatchedGroups.Origin> origin = map.get().originOf(group);
     if (origin.isEmpty()) {
       return complete(false);
     }
     ChangePosition split = origin.get().place();
-    return between(from, new Moment(origin.get().parent(), split.revision()))
-        .thenCompose(inParent -> inParent ? read(to.group(), split, until) : complete(false));
+    return upTo(from, origin.get().parent(), split)
+        .thenCompose(inParent -> inParent ? read(group, split, until) : complete(false));
   }
 
   private CompletableFuture<Boolean> read(String group, ChangePosition from, ChangePosition until) {
@@ -52,16 +61,17 @@ record EventReplay(
                 return complete(false);
               }
               if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
-                Executor later =
-                    CompletableFuture.delayedExecutor(
-                        RETRY_MILLIS, TimeUnit.MILLISECONDS, feed.thread());
-                return on(later, () -> read(group, from, until));
+                return on(later(), () -> read(group, from, until));
               }
               page.changes().before(until).decode().stream().map(KeyEvent::of).forEach(reader);
               return page.next().compareTo(until) >= 0
                   ? complete(true)
                   : on(feed.thread(), () -> read(group, page.next(), until));
             });
+  }
+
+  private Executor later() {
+    return CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, feed.thread());
   }
 
   private static CompletableFuture<Boolean> on(
