@@ -37,6 +37,13 @@ record ClientResults(IdempotencyTable table, StorageBatch batch, long clockMilli
         .flatMap(row -> row.startsWith(BOUND) ? judged(row, key, command) : Optional.of(row));
   }
 
+  /** The result of an earlier copy of {@code command} that was sent below feature level 10. */
+  Optional<Bytes> findUnbound(Command command) {
+    return ClientKey.of(command.idempotencyKey())
+        .flatMap(key -> row(command, key.name()))
+        .filter(row -> !row.startsWith(BOUND));
+  }
+
   private static Optional<Bytes> judged(Bytes row, ClientKey key, Command command) {
     ByteReader reader = new ByteReader(row);
     reader.raw(BOUND.length());

@@ -83,13 +83,15 @@ final class StoredResults {
 
   /**
    * The result of an earlier copy of the atomic bundle of {@code parts}: their own results if it
-   * took effect, even in part as it could below level 10, or else its rollback.
+   * was sent below level 10, where it could take effect in part, or else its rollback. Any other
+   * stored result of a part is judged like a new one, since it may be another request's failure.
    */
   Optional<Bytes> rememberedAtomic(List<Command> parts) {
     List<Bytes> results =
         parts.stream()
-            .map(part -> remembered(part).orElse(Committed.KEY_REUSED))
-            .takeWhile(result -> !result.equals(Committed.KEY_REUSED))
+            .map(clients::findUnbound)
+            .takeWhile(Optional::isPresent)
+            .map(Optional::orElseThrow)
             .toList();
     return results.size() == parts.size()
         ? Optional.of(BundleCodec.results(results))

@@ -158,6 +158,24 @@ class KeysAndRollbacksTest {
   }
 
   @Test
+  void aBundleIsRolledBackByAFailureThatAnotherRequestHasStored() {
+    Command debit = keyed(put("b", 7), "ann", "debit");
+    Bytes conflict = apply(debit);
+
+    assertThat(apply(atomic(debit))).isEqualTo(BundleCodec.rolledBack(1, 0, conflict));
+  }
+
+  @Test
+  void theRetryOfABundleGetsItsResultsAndChangesNothing() {
+    Command bundle = atomic(keyed(put("a", 0), "ann", "credit"));
+    Bytes result = apply(bundle);
+    long revision = applier.position().revision();
+
+    assertThat(apply(bundle)).isEqualTo(result);
+    assertThat(applier.position().revision()).isEqualTo(revision);
+  }
+
+  @Test
   void aCrowdedBundleComesAgainUnlessItHasUsedTheBudgetItself() {
     Command bundle = atomic(keyed(put("a", 0), "ann", "credit"), SPEND);
 
