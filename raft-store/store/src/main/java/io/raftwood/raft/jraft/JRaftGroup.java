@@ -264,7 +264,17 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     if (!LevelFloor.admits(query, level())) {
-      return LevelFloor.refusal(group());
+      if (consistency != ReadConsistency.LINEARIZABLE) {
+        return LevelFloor.refusal(group());
+      }
+      // A follower may merely lag behind the entry that has raised its group.
+      return reads
+          .readIndex(deadline)
+          .thenCompose(
+              applied ->
+                  LevelFloor.isReached(level())
+                      ? query(query, consistency, deadline, executor)
+                      : LevelFloor.refusal(group()));
     }
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
       return reads.local(query, consistency, deadline, executor);
