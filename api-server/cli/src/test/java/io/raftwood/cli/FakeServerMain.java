@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpContext;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.ServerConfig;
@@ -54,6 +55,15 @@ public final class FakeServerMain {
       status.setAuthenticator(
           new BasicAuthenticator("fake") {
             @Override
+            public Result authenticate(HttpExchange exchange) {
+              Result result = super.authenticate(exchange);
+              if (!(result instanceof Success)) {
+                exchange.getResponseHeaders().set("Error", "unauthorized");
+              }
+              return result;
+            }
+
+            @Override
             public boolean checkCredentials(String user, String password) {
               return user.equals("ada") && password.equals("secret");
             }
@@ -68,6 +78,9 @@ public final class FakeServerMain {
         path,
         exchange -> {
           byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+          if (status != 200) {
+            exchange.getResponseHeaders().set("Error", "not-ready");
+          }
           exchange.sendResponseHeaders(status, bytes.length);
           try (OutputStream out = exchange.getResponseBody()) {
             out.write(bytes);
