@@ -51,11 +51,12 @@ final class Acceptor implements ChannelListener<AcceptingChannel<StreamConnectio
 
   private void admit(AcceptingChannel<StreamConnection> port, StreamConnection socket) {
     KeepAlive.enable(socket);
+    // This listener comes first, so that no failure of another can skip it.
+    socket.setCloseListener(closed -> count(port, -1));
     if (!ChannelListeners.invokeChannelListener(socket, gate)) {
       IoUtils.safeClose(socket);
     }
     count(port, 1);
-    ConnectionGate.onClose(socket, () -> count(port, -1));
   }
 
   private synchronized void count(AcceptingChannel<StreamConnection> port, int change) {

@@ -9,12 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.xnio.ChannelListener;
-import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSourceChannel;
@@ -109,32 +107,13 @@ public final class ConnectionGate {
       refuse(socket, reply);
       return;
     }
+    // XNIO adds each listener to those before it, and skips the rest when one fails.
+    socket.setCloseListener(closed -> leave(client));
     try {
       enter(socket, layer);
     } catch (RuntimeException e) {
       // For example, the client disconnected before TLS could look up its address.
       IoUtils.safeClose(socket);
-    }
-    onClose(socket, () -> leave(client));
-  }
-
-  /** Runs {@code action} once, when {@code socket} is closed, before its present listener. */
-  static void onClose(StreamConnection socket, Runnable action) {
-    AtomicBoolean done = new AtomicBoolean();
-    Runnable once =
-        () -> {
-          if (done.compareAndSet(false, true)) {
-            action.run();
-          }
-        };
-    ChannelListener<? super StreamConnection> before = socket.getCloseListener();
-    socket.setCloseListener(
-        closed -> {
-          once.run();
-          ChannelListeners.invokeChannelListener(socket, before);
-        });
-    if (!socket.isOpen()) {
-      once.run();
     }
   }
 
@@ -158,12 +137,7 @@ public final class ConnectionGate {
     StreamConnection connection = layer.apply(socket);
     inside.open(
         connection, new RawSocket(turns::grantExtraTurn, turns::forceTurn, writes::divertTo));
-    ChannelListener<? super StreamConnection> before = socket.getCloseListener();
-    socket.setCloseListener(
-        closed -> {
-          ChannelListeners.invokeChannelListener(socket, before);
-          IoUtils.safeClose(connection);
-        });
+    socket.setCloseListener(closed -> IoUtils.safeClose(connection));
     if (!socket.isOpen()) {
       IoUtils.safeClose(connection);
     }

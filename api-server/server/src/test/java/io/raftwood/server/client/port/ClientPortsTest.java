@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import jdk.net.ExtendedSocketOptions;
@@ -103,12 +104,47 @@ class ClientPortsTest {
     }
   }
 
+  @Test
+  void aProtocolHearsOfACloseOnce() throws IOException {
+    ports.start();
+    AtomicInteger closes = new AtomicInteger();
+    try (ClientPorts.Port port = ports.open("127.0.0.1", 0, gate(closes::incrementAndGet))) {
+      connectInTurn(port, 1);
+      admitted.forEach(IoUtils::safeClose);
+
+      assertThat(closes).hasValue(1);
+    }
+  }
+
+  @Test
+  void aConnectionLeavesTheCountsEvenIfItsProtocolFailsAtTheClose() throws IOException {
+    ports.start();
+    ConnectionGate gate =
+        gate(
+            () -> {
+              throw new IllegalStateException("injected");
+            });
+    try (ClientPorts.Port port = ports.open("127.0.0.1", 0, gate)) {
+      connectInTurn(port, 1);
+      admitted.forEach(IoUtils::safeClose);
+
+      assertThat(gate.open()).isZero();
+      assertThat(descriptors.left()).isEqualTo(100);
+    }
+  }
+
+  private ConnectionGate gate(Runnable onClose) {
+    return new ConnectionGate(
+        HttpLimits.DEFAULT,
+        (connection, turns) -> {
+          connection.setCloseListener(closed -> onClose.run());
+          admitted.add(connection);
+        },
+        refusals::add);
+  }
+
   private ClientPorts.Port open() throws IOException {
-    return ports.open(
-        "127.0.0.1",
-        0,
-        new ConnectionGate(
-            HttpLimits.DEFAULT, (connection, turns) -> admitted.add(connection), refusals::add));
+    return ports.open("127.0.0.1", 0, gate(() -> {}));
   }
 
   /** Each connection is counted before the next one is made. */
