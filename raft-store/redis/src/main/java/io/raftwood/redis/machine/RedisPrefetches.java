@@ -117,10 +117,15 @@ final class RedisPrefetches {
     }
     int first = firstItem(spec, arguments);
     if (first > 0 && first < arguments.size()) {
+      // A filter's options may be repeated without bound, and matter only if it has no rows yet.
+      List<Bytes> start =
+          spec.form().name().equals("bf.insert")
+              ? List.of(arguments.get(0), arguments.get(1), arguments.get(first - 1))
+              : arguments.subList(0, first);
       return Prefetch.firstThenEach(
           arguments.subList(first, arguments.size()),
           (scratch, item) -> {
-            List<Bytes> single = new ArrayList<>(arguments.subList(0, first));
+            List<Bytes> single = new ArrayList<>(start);
             single.add(item);
             run(spec, new Invocation(single, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL), scratch);
           });

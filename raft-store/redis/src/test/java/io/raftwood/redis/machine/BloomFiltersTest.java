@@ -17,10 +17,13 @@ import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.StorageBatch;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -126,13 +129,43 @@ class BloomFiltersTest {
     count(redis, "bf.madd", "in", BATCH);
     List<Bytes> call = Stream.of("bf.madd", "f", "a", "b", "c").map(Bytes::utf8).toList();
     Invocation add = new Invocation(call, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
-    StorageBatch batch =
-        MeteredBatch.ofCommand(redis.tablet().newBatch(), WorkAccount.of(Long.MAX_VALUE));
-    ApplyContext scratch =
-        new ApplyContext(batch, 9, redis.clockMillis(), FeatureLevel.NEWEST, ChangeSink.NONE);
 
     // The first item has gone ahead; the other two and the whole command follow.
-    assertThat(new RedisMachine().prefetch(InvocationCodec.encode(add)).run(scratch)).hasSize(3);
+    assertThat(new RedisMachine().prefetch(InvocationCodec.encode(add)).run(scratch())).hasSize(3);
+  }
+
+  @Test
+  void thePrefetchOfAnItemDoesNotReadTheOptionsAgain() {
+    redis.call("bf.reserve", "f", "0.01", "1000000");
+    String words = "bf.insert f" + " nocreate".repeat(BATCH) + " items" + " a".repeat(BATCH);
+    List<Bytes> call = Stream.of(words.split(" ", 0)).map(Bytes::utf8).toList();
+    AtomicInteger looks = new AtomicInteger();
+    List<Bytes> counted =
+        new AbstractList<>() {
+          @Override
+          public Bytes get(int index) {
+            looks.incrementAndGet();
+            return call.get(index);
+          }
+
+          @Override
+          public int size() {
+            return call.size();
+          }
+        };
+    CommandSpec spec =
+        new CommandTable.AtLevel(FeatureLevel.NEWEST).find("bf.insert", call).orElseThrow();
+
+    assertThat(RedisPrefetches.named(0, spec, counted).run(scratch()))
+        .hasSize(BATCH - 1)
+        .allSatisfy(item -> assertThat(item.run(scratch())).isEmpty());
+    assertThat(looks.get()).isLessThan(5 * call.size());
+  }
+
+  private ApplyContext scratch() {
+    StorageBatch batch =
+        MeteredBatch.ofCommand(redis.tablet().newBatch(), WorkAccount.of(Long.MAX_VALUE));
+    return new ApplyContext(batch, 9, redis.clockMillis(), FeatureLevel.NEWEST, ChangeSink.NONE);
   }
 
   @Test
