@@ -264,7 +264,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     if (!LevelFloor.admits(query, level())) {
-      if (consistency != ReadConsistency.LINEARIZABLE) {
+      if (consistency != ReadConsistency.LINEARIZABLE || leads()) {
         return LevelFloor.refusal(group());
       }
       // A follower may merely lag behind the entry that has raised its group.
