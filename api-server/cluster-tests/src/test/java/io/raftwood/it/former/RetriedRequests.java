@@ -9,6 +9,8 @@ import io.raftwood.it.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
@@ -70,6 +72,24 @@ final class RetriedRequests {
         .isEqualTo("200 1");
     assertThat(send(1, new Request("whole", "/hincrby?tb=retried&key=#&val=2", "")))
         .startsWith("422 ");
+  }
+
+  /** Fails unless each counter has what one run of its request adds. Leaves no record. */
+  void verifyAndDelete() {
+    Map<String, Integer> counters =
+        new TreeMap<>(
+            Map.of("single", 1, "txn", 1, "batch", 2, "atomic", 2, "half", 1, "whole", 1));
+    for (int i = 0; i < sent; i++) {
+      counters.put("atomic-" + i, 1);
+    }
+    counters.forEach(
+        (key, count) -> {
+          String line = "{'call':'hget','tb':'retried','key':'" + key + "'}\n";
+          assertThat(send(0, new Request("get-" + key, "/batch", line)))
+              .contains("\"body\":\"" + count + "\"");
+          assertThat(send(0, new Request("delete-" + key, "/batch", line.replace("hget", "hdel"))))
+              .startsWith("200 {\"status\":200");
+        });
   }
 
   /** The status and body of the first definite response. */

@@ -88,6 +88,7 @@ class RollingUpgradeIT {
       awaitWhole(cluster, running);
       running.stop(LIMIT);
       crossNodeCalls.flush();
+      retriedRequests.verifyAndDelete();
       for (RedisLoad client : redisClients) {
         client.verifyAndDelete();
       }
