@@ -14,8 +14,9 @@ public class WriteOptions extends RequestFlags {
       names = "--idempotency-key",
       paramLabel = "TEXT",
       description =
-          "Commands with the same key are applied only once within ten minutes. Use it to retry"
-              + " a command whose outcome is unknown (default: random).")
+          "Repeated with the same key within ten minutes, a command is applied only once. Use it to"
+              + " retry after an unknown outcome. Another command needs another key, or may be"
+              + " refused (default: random).")
   private Optional<String> idempotencyKey = Optional.empty();
 
   @Override
