@@ -9,6 +9,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
+import io.raftwood.raft.TransactionMemory;
 import io.raftwood.raft.apply.LevelRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.KeyLimits;
@@ -18,8 +19,6 @@ import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageView;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Keeps a data group's copy of the limits of databases, since apply cannot read the meta group. It
@@ -58,14 +57,22 @@ public final class KeyLimitMachine implements Machine {
         && FEATURE.isEnabledAt(LevelRow.read(group));
   }
 
-  /** The limits for a command, which is not charged for the lookup. */
+  /** The limits for a command, which the steps of a large transaction read and pay for once. */
   public static KeyLimits limits(ApplyContext group) {
     if (!FEATURE.isEnabledAt(group.level())) {
       return KeyLimits.NONE;
     }
-    AtomicReference<Optional<Bytes>> row = new AtomicReference<>();
-    MeteredBatch.uncharged(group.batch(), () -> row.set(group.batch().get(KEY)));
-    return row.get().map(found -> new KeyLimits(LAYOUT.decode(found), 0)).orElse(KeyLimits.NONE);
+    if (!(group.batch() instanceof MeteredBatch metered)) {
+      return read(group.batch());
+    }
+    TransactionMemory memory = metered.account().memory();
+    KeyLimits limits = memory.shared(KEY, KeyLimits.class).orElseGet(() -> read(metered));
+    memory.share(KEY, limits, 0);
+    return limits;
+  }
+
+  private static KeyLimits read(StorageView group) {
+    return group.get(KEY).map(row -> new KeyLimits(LAYOUT.decode(row), 0)).orElse(KeyLimits.NONE);
   }
 
   @Override
