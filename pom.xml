@@ -18,7 +18,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Written into archives instead of the time of the build, so that equal sources give equal bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -28,6 +28,7 @@
     <bolt.version>1.6.12</bolt.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <!-- Not 4.x: JRaft is compiled against 3.x, parts of whose API it has dropped. -->
     <disruptor.version>3.4.4</disruptor.version>
     <fastjson2.version>2.0.67</fastjson2.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -41,7 +42,7 @@
     <!-- Not 4.2: bolt cannot do mutual TLS with it (4.2 verifies host names and bolt passes none). -->
     <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <prometheus.version>1.10.0</prometheus.version>
     <!-- Not 4.x: JRaft's generated code is older than protobuf 22. -->
     <protobuf.version>3.25.9</protobuf.version>
@@ -56,24 +57,24 @@
     <assertj.version>3.27.7</assertj.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
 
     <!-- Plugins. -->
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
-    <exec-maven-plugin.version>3.6.2</exec-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-    <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
-    <spotless.version>3.11.0</spotless.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+    <spotless.version>3.12.0</spotless.version>
 
-    <!-- Tools the plugins run: the newest of each that runs on JDK 17 (google-java-format: that Spotless lets run there). -->
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Tools that the plugins run. -->
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!--
       Where a module is built, below the module. The static checks (-Dchecks) and the launcher (-Dfast) have directories
@@ -113,7 +114,9 @@
     <raftwood.it.jvm.args></raftwood.it.jvm.args>
     <!-- Flags that not every machine supports; .ci/run sets them. -->
     <raftwood.machine.jvm.args></raftwood.machine.jvm.args>
-    <raftwood.jvm.args>-Xmx1g ${raftwood.machine.jvm.args} -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</raftwood.jvm.args>
+    <!-- What the launcher says about libraries. -->
+    <raftwood.library.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</raftwood.library.jvm.args>
+    <raftwood.jvm.args>-Xmx1g ${raftwood.machine.jvm.args} ${raftwood.library.jvm.args}</raftwood.jvm.args>
   </properties>
 
   <repositories>
@@ -381,7 +384,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -655,10 +658,10 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <dependencyConvergence/>
                     <bannedDependencies>
@@ -696,6 +699,7 @@
                 <!-- Not: processing (no processors here), serial (Java serialisation is never used and switched off at
                      run time), classfile (other people's jars), try (a resource held only to be closed is a pattern). -->
                 <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!--
@@ -719,32 +723,6 @@
                 </goals>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!--
-        Which warnings exist depends on the JDK, and so does which formatter runs (Spotless refuses 1.28 on JDK 25 and
-        anything newer on 17): the JDK that CI has decides.
-      -->
-      <id>checks-of-jdk17</id>
-      <activation>
-        <jdk>[17,18)</jdk>
-        <property>
-          <name>checks</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Werror</arg>
-              </compilerArgs>
-            </configuration>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>

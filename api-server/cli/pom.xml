@@ -47,7 +47,7 @@
     <!-- ArchitectureTest: this module sees all others, so the import rules are checked here. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -23,9 +23,7 @@ public record LaunchedCluster(
       Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
 
   private static final List<String> COLLECTOR =
-      Runtime.version().feature() >= 21
-          ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
-          : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
+      List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5");
 
   public static final Map<String, String> MALLOC =
       Map.of(
@@ -46,7 +44,7 @@ public record LaunchedCluster(
     }
     List<String> program = new ArrayList<>(COLLECTOR);
     if (TestSettings.text("jvm-options", "").isEmpty()) {
-      // Otherwise the parallel collector shrinks the heap, and grows it by full collections.
+      // A heap that shrinks to just above its live objects would be marked all the time.
       program.add("-Xms512m");
     }
     // A future would swallow the error.

@@ -130,9 +130,9 @@ public final class PackagedProgram {
         .orElseGet(() -> List.of("-cp", classPathOfThisJvm()));
   }
 
-  /** The Java options of the program in the directory {@code lib}. */
+  /** The Java options of the program in {@code lib}, which starts too seldom for class data. */
   public static List<String> javaOptions(Path lib) {
-    return in(lib).options();
+    return List.of("-cp", new PackagedProgram(lib).jars());
   }
 
   /** The class path of the program of this build. */
@@ -145,17 +145,13 @@ public final class PackagedProgram {
     if (lib.isEmpty() || !Files.isDirectory(Path.of(lib))) {
       return Optional.empty();
     }
-    return Optional.of(in(Path.of(lib).toAbsolutePath()));
-  }
-
-  private static PackagedProgram in(Path lib) {
-    PackagedProgram program = new PackagedProgram(lib);
+    PackagedProgram program = new PackagedProgram(Path.of(lib).toAbsolutePath());
     try {
       program.makeClassData();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return program;
+    return Optional.of(program);
   }
 
   private List<String> options() {
@@ -164,7 +160,7 @@ public final class PackagedProgram {
       options.addAll(
           List.of(
               "-XX:SharedArchiveFile=" + classData,
-              "-Xlog:cds=off,cds+dynamic=off,class+path=off"));
+              "-Xlog:cds=off,cds+dynamic=off,class+path=off,aot=off"));
     }
     options.addAll(List.of("-cp", jars()));
     return options;
@@ -202,7 +198,7 @@ public final class PackagedProgram {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(inheritedFlags());
       command.addAll(List.of(QUICK_COMPILER, "-cp", jars(), MAIN_CLASS, "class-data"));
-      command.addAll(List.of("--file", classData.toString()));
+      command.addAll(List.of("--file", classData.toString(), "--load", "1s"));
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().put("RAFTWOOD_JAVA_OPTS", QUICK_COMPILER);
       Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();

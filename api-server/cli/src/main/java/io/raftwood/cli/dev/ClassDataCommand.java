@@ -23,20 +23,17 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code raftwood class-data}: runs a temporary node ({@link TrainingRun}) and saves its loaded
- * classes (an AppCDS archive, or from Java 25 on an AOT cache) to speed up later starts. The
- * archive is valid for one JVM and one class path, so it is made where the program is installed;
- * the JVM ignores one that does not match.
+ * {@code raftwood class-data}: runs temporary nodes ({@link TrainingRun}) and saves an AOT cache to
+ * speed up later starts. The cache is valid for one JVM and one class path, so it is made where the
+ * program is installed; the JVM ignores one that does not match.
  */
 @Command(
     name = "class-data",
     mixinStandardHelpOptions = true,
     description = {
-      "Creates the JVM's class data archive (with Java 25: the AOT cache), which halves the CPU"
-          + " time of later starts.",
-      "Runs a temporary node for a few seconds and saves the classes that the JVM loaded.",
-      "With Java 25 it runs two nodes under load for 90 seconds and also saves the JIT's method"
-          + " profiles, so nodes reach full speed sooner.",
+      "Creates the JVM's AOT cache, which halves the CPU time of later starts.",
+      "Runs two temporary nodes under load for 90 seconds, and saves the loaded classes and the"
+          + " JIT's method profiles, so nodes also reach full speed sooner.",
       "Run it once after an installation or upgrade; it needs 60 MB."
     })
 public final class ClassDataCommand implements Callable<Integer> {
@@ -56,7 +53,7 @@ public final class ClassDataCommand implements Callable<Integer> {
       defaultValue = "90s",
       converter = DurationConverter.class,
       description = {
-        "With Java 25: how long the nodes are under load (default: ${DEFAULT-VALUE}).",
+        "How long the nodes are under load (default: ${DEFAULT-VALUE}).",
         "With a shorter run, new nodes take longer to reach full speed."
       })
   private Duration load;

@@ -23,12 +23,13 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
- * A short, typical workload on a node, which its JVM records for the class data archive.
+ * A short, typical workload on a node, which its JVM records for the AOT cache.
  *
- * <p>If the JVM keeps profiles, there is a second node, and load. Each node then leads one of two
- * data groups and follows in the other, so the recorded node runs the code of both roles.
+ * <p>With a second node, each leads one of two data groups and follows in the other, so the
+ * recorded node runs the code of both roles.
  */
 final class TrainingRun implements AutoCloseable {
+  private static final int NODES = 2;
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration RESPONSE = Duration.ofSeconds(20);
 
@@ -56,17 +57,16 @@ final class TrainingRun implements AutoCloseable {
 
   /** A run that keeps its files in {@code directory} until it is closed. */
   static TrainingRun in(Path directory) throws IOException {
-    int nodes = NodeLaunch.keepsProfiles() ? 2 : 1;
-    int port = FreePorts.consecutive(3 * nodes);
+    int port = FreePorts.consecutive(3 * NODES);
     return new TrainingRun(
-        DevCluster.plan(directory, new DevCluster.Shape(nodes, nodes, port, port + nodes)),
-        port + 2 * nodes);
+        DevCluster.plan(directory, new DevCluster.Shape(NODES, NODES, port, port + NODES)),
+        port + 2 * NODES);
   }
 
   /**
-   * Launches the first node with {@code recorded}, and a second one, if any, with {@code other}.
+   * Launches the first node with {@code recorded}, and the second with {@code other}.
    *
-   * @param load how long they are under load, if the JVM keeps profiles
+   * @param load how long they are under load
    */
   void run(NodeLaunch recorded, NodeLaunch other, Duration load, PrintWriter err)
       throws IOException {
@@ -80,27 +80,23 @@ final class TrainingRun implements AutoCloseable {
     ReadyWait wait = new ReadyWait(client, err, false);
     try {
       wait.start(first, new DevProcesses(recorded));
-      for (DevNode node : cluster.nodes().subList(1, cluster.nodes().size())) {
-        wait.start(node, new DevProcesses(other));
-      }
+      wait.start(cluster.nodes().getLast(), new DevProcesses(other));
       wait.await(LIMIT);
       for (ApiRequest request : REQUESTS) {
         client.send(first.node().http().toString(), request, RESPONSE);
       }
       loadRedis(err, 0, 2);
-      if (NodeLaunch.keepsProfiles()) {
-        long part = load.toMillis() / 18;
-        // In turns: a method's profile stops growing once it is optimized.
-        loadRedis(err, part, 2);
-        for (int turn = 0; turn < 2; turn++) {
-          load(err, 3 * part, "--mix", "put");
-          loadRedis(err, 3 * part, 16);
-        }
-        load(err, 2 * part, "--mix", "put", "--connections", "256");
-        load(err, part, "--mix", "get");
-        load(err, part, "--mix", "get", "--consistency", "linearizable");
-        load(err, part, "--mix", "get2");
+      long part = load.toMillis() / 18;
+      // In turns: a method's profile stops growing once it is optimized.
+      loadRedis(err, part, 2);
+      for (int turn = 0; turn < 2; turn++) {
+        load(err, 3 * part, "--mix", "put");
+        loadRedis(err, 3 * part, 16);
       }
+      load(err, 2 * part, "--mix", "put", "--connections", "256");
+      load(err, part, "--mix", "get");
+      load(err, part, "--mix", "get", "--consistency", "linearizable");
+      load(err, part, "--mix", "get2");
     } finally {
       DevProcesses.stop(cluster.nodes(), LIMIT);
     }

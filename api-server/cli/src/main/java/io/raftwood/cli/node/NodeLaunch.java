@@ -23,13 +23,10 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   private static final String USE_CLASS_DATA = "-XX:SharedArchiveFile=";
   private static final String CLASS_DATA_LOG = "-Xlog:cds";
 
-  /** Also uses the profiles in it; only a JVM that {@link #keepsProfiles} knows this flag. */
+  /** Also uses the JIT's method profiles in it, with which a new node is soon at full speed. */
   private static final String USE_PROFILES = "-XX:AOTCache=";
 
   private static final String PROFILES_FILE = "-XX:AOTConfiguration=";
-
-  /** The first Java whose class data can have profiles in it (JEP 515). */
-  private static final int PROFILES_SINCE = 25;
 
   public NodeLaunch {
     jvmFlags = List.copyOf(jvmFlags);
@@ -44,7 +41,7 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   public static NodeLaunch ofThisProgram(Map<String, String> environment, Class<?> mainClass) {
     List<String> flags = new ArrayList<>();
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (keepsProfiles() && flag.startsWith(USE_CLASS_DATA)) {
+      if (flag.startsWith(USE_CLASS_DATA)) {
         flags.add(USE_PROFILES + flag.substring(USE_CLASS_DATA.length()));
       } else if (flag.startsWith("-D") || flag.startsWith("--") || isAboutClassData(flag)) {
         flags.add(flag);
@@ -66,14 +63,6 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
         || flag.startsWith(CLASS_DATA_LOG);
   }
 
-  /**
-   * Whether class data also holds the JIT's method profiles, with which a new node is soon as fast
-   * as one that has run for minutes.
-   */
-  public static boolean keepsProfiles() {
-    return Runtime.version().feature() >= PROFILES_SINCE;
-  }
-
   /** A copy with additional JVM flags, which take precedence. */
   public NodeLaunch with(List<String> more) {
     List<String> flags = new ArrayList<>(jvmFlags);
@@ -84,28 +73,19 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   /** A copy whose JVM writes the input of {@link #classDataCommand} to {@code record}. */
   public NodeLaunch recording(Path record) {
     List<String> flags = withoutClassData();
-    flags.addAll(
-        keepsProfiles()
-            ? List.of("-XX:AOTMode=record", PROFILES_FILE + record)
-            : List.of("-XX:DumpLoadedClassList=" + record));
+    flags.addAll(List.of("-XX:AOTMode=record", PROFILES_FILE + record));
     return new NodeLaunch(flags, classPath, mainClass);
   }
 
   /**
    * The command that makes class data of {@code record}, for this JVM, these flags and this class
    * path, and writes it into {@code file}; it prints only what went wrong.
-   *
-   * <p>A static archive, since a dynamic one on top of the JDK's would omit old class file
-   * versions, such as picocli's, and the code behind lambdas.
    */
   public List<String> classDataCommand(Path record, Path file) {
     List<String> command = new ArrayList<>();
     command.add(java());
     command.addAll(withoutClassData());
-    command.addAll(
-        keepsProfiles()
-            ? List.of("-XX:AOTMode=create", PROFILES_FILE + record, USE_PROFILES + file)
-            : List.of("-Xshare:dump", "-XX:SharedClassListFile=" + record, USE_CLASS_DATA + file));
+    command.addAll(List.of("-XX:AOTMode=create", PROFILES_FILE + record, USE_PROFILES + file));
     // Otherwise the JVM warns about every class that it skips.
     command.add("-Xlog:all=off,all=error:stderr");
     command.addAll(List.of("-cp", classPath));

@@ -19,9 +19,10 @@ final class TortureProcess {
 
   private static final long NODE_HEAP = 512L << 20;
 
-  /** The heap that the launcher gives a node on Java 17. Else it is a quarter of the machine. */
+  /** The heap that the launcher gives a node. Else it is a quarter of the machine. */
   private static final String NODE_FLAGS =
-      ("-XX:+UseParallelGC -XX:NewRatio=15 -XX:MetaspaceSize=64m"
+      ("-XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:+UnlockExperimentalVMOptions"
+              + " -XX:G1MaxNewSizePercent=5 -XX:MetaspaceSize=64m"
               + " -Xms%1$d -Draftwood.nominal-heap=%1$d -Xmx%2$d")
           .formatted(NODE_HEAP, MemoryPlan.maxHeap(NODE_HEAP));
 
